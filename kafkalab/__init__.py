@@ -3,8 +3,6 @@
 The names in ``__all__`` are the public Python API.
 """
 
-from __future__ import annotations
-
 import importlib
 import sys
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ The tools and plain calls of ``ctl`` are dispatched here to avoid importing type
 That takes longer than most of them take to run.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from typing import TYPE_CHECKING

@@ -2,8 +2,6 @@
 :mod:`kafkalab.compat.names`.
 """
 
-from __future__ import annotations
-
 import struct
 import threading
 from typing import Final, NamedTuple

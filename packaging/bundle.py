@@ -4,8 +4,6 @@ CPython comes from conda-forge, whose builds are optimized. The dependencies are
 Nothing is compiled to machine code, so every bundle can be built on Linux.
 """
 
-from __future__ import annotations
-
 import ast
 import os
 import shutil

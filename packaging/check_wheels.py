@@ -4,8 +4,6 @@
 wheel. For macOS it also downloads the wheels, because a binary can require a newer system than its wheel's tag says.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

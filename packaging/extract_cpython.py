@@ -3,8 +3,6 @@
 The packages are not installed, because an installation rewrites paths inside the binaries, which invalidates their signatures.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

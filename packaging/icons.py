@@ -1,7 +1,5 @@
 """Converts ``resources/icons/kafkalab.svg`` to each platform's icon format."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """A new user's way through an installed package, from the installation to the removal. It is the same on every system."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Operates the app's windows on a virtual screen, with simulated keys (Debian's ``xdotool``)."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from typing import Final

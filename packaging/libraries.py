@@ -1,7 +1,5 @@
 """Checks that every library needed by a bundle's binaries is in the bundle or provided by the system."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path

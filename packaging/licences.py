@@ -4,8 +4,6 @@ Most wheels include their own licence. The ``licenses/`` directory next to this 
 libraries embedded in wheels or in CPython.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

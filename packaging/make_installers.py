@@ -3,8 +3,6 @@
 Usage: ``python packaging/make_installers.py [windows] [macos] [linux]``. Without arguments, all installers are built.
 """
 
-from __future__ import annotations
-
 import hashlib
 import importlib
 import shutil

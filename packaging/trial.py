@@ -1,7 +1,5 @@
 """Shared helpers for the installer smoke tests: progress output and a virtual display."""
 
-from __future__ import annotations
-
 import struct
 import subprocess
 import tempfile

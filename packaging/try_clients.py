@@ -4,8 +4,6 @@ Usage: ``python packaging/try_clients.py PATH/TO/kafkalab``. The script requires
 client. Each system has its own way to find the process behind a connection, so run it on Windows, macOS and Linux.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -4,8 +4,6 @@ Usage: ``python packaging/try_program.py [--window] PATH/TO/kafkalab``. With ``-
 requires only Python, and runs on Windows, macOS and Linux.
 """
 
-from __future__ import annotations
-
 import signal
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Setup for all tests: runs Qt offscreen, and fails tests that leak threads or log unexpected warnings."""
 
-from __future__ import annotations
-
 import gc
 import logging
 import os

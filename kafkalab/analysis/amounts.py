@@ -4,8 +4,6 @@ The ``read_`` functions return an exact value, or None for invalid text. The ``p
 message. Saved filters depend on this syntax, so the meaning of valid input must never change.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from decimal import Decimal

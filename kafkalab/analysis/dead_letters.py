@@ -1,7 +1,5 @@
 """Recognizes dead letters and retry records by the headers that frameworks and applications add to a record that failed."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence

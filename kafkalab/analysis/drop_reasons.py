@@ -1,7 +1,5 @@
 """The wording of the reasons for which Kafka Streams drops a record. Findings, summaries, traces and the app share it."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable

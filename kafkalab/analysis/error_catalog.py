@@ -3,8 +3,6 @@
 The placeholder names come from ``engine/broker/error_numbers.py``.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Final
 

@@ -3,8 +3,6 @@
 This is a table, and not a part of each diagnosis, so that the app can rank findings without importing the diagnoses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Final, Literal, NamedTuple
 

@@ -4,8 +4,6 @@ Applications that write their own dead letters share a small vocabulary, but not
 and ``TOPIC_ORIGIN`` all mean the same.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from functools import lru_cache

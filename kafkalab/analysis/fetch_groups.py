@@ -4,8 +4,6 @@ A Fetch request has no group id, and it goes to the partition leader rather than
 request filter and the app all call :func:`groups_of_fetch` with the client's groups and the ledger's matches for the connection.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field

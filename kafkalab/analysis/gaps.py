@@ -1,7 +1,5 @@
 """The gaps in a series of telemetry frames, as when the computer slept. They count neither toward a history's age nor as playing time."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from operator import attrgetter
 from typing import Final, NamedTuple

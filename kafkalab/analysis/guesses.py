@@ -1,7 +1,5 @@
 """Marks the sentences that only guess at a cause, so that they can be left out once an exception gives it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import Translatable, joined, translatable

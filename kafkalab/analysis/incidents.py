@@ -1,7 +1,5 @@
 """What the app remembers of a cluster's incidents across restarts. The field names are stored, so never rename them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Annotated, Literal
 

@@ -1,7 +1,5 @@
 """Writes JUnit XML, for the reports of audits and exercises."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal

@@ -1,7 +1,5 @@
 """Masks the secrets in telemetry and reports, just before they are written to a file that people share."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import fields, is_dataclass, replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Kafka's offset lag, as ``kafka-consumer-groups.sh`` reports it. It differs from ``ApplicationSummary.lag``."""
 
-from __future__ import annotations
-
 
 def offset_lag(committed: int, end_offset: int) -> int:
     """Return the number of offsets from a group's committed offset to the end of a partition, including transaction markers.

@@ -3,8 +3,6 @@
 Two claims need proof separately: that an exception ended the process, and that a record caused the exception.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable

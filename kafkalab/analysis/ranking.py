@@ -3,8 +3,6 @@
 A status and the findings that explain it form one problem.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reads the schema id that a Schema Registry serializer has put in a record."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple

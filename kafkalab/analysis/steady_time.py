@@ -4,8 +4,6 @@ A steady time equals the wall-clock time until that clock first jumps, because t
 the two differ by the sum of the jumps. That sum is a whole number of milliseconds, so converting a time there and back does not change it.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_right
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """Rebuilds a translatable string that was stored in a file together with its template."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Tells a Streams application's current run from earlier ones, whose dropped records and changelogs outlive a fix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Protocol
 

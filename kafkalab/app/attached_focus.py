@@ -1,7 +1,5 @@
 """Determines which data of an attached cluster a page shows."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from kafkalab.lab.attached.focus import ALL_OFFSETS, TOPICS_NAMED_MAX, Aspect, Focus

@@ -1,7 +1,5 @@
 """The app session for an external cluster."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QApplication
 

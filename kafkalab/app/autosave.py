@@ -1,7 +1,5 @@
 """Keeps a file up to date with a value that changes often."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from typing import Final, Generic, TypeVar

@@ -1,7 +1,5 @@
 """Makes the window that ``kafkalab exec --open`` starts show the command's application, and how the command ended."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.wording import words_of
 from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.ui.features.recordings.failure import involved_application

@@ -1,7 +1,5 @@
 """Runs a Compose project's other services in Docker while the app runs its cluster."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject, Qt, QTimer, Signal

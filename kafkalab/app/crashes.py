@@ -1,7 +1,5 @@
 """Carries the exception and the last output of a crashed program over to the cluster's next start."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator
 from dataclasses import replace

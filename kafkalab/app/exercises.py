@@ -1,7 +1,5 @@
 """Opens programming exercises. Their modules are imported only then."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Lets users of Fcitx type Korean and other languages that need an input method."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Mapping
 

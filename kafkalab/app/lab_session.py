@@ -1,7 +1,5 @@
 """The app session for a KafkaLab cluster that runs in another process, such as ``kafkalab serve`` or a test."""
 
-from __future__ import annotations
-
 import threading
 
 from PySide6.QtCore import QSettings, Qt, Signal

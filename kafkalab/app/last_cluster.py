@@ -1,7 +1,5 @@
 """Remembers which cluster the user had open last, and decides whether the app can start with it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The lesson window, backed by a temporary cluster in a separate process."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 from contextlib import suppress

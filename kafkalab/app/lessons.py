@@ -2,8 +2,6 @@
 running.
 """
 
-from __future__ import annotations
-
 import importlib
 import threading
 from collections.abc import Callable, Sequence

@@ -3,8 +3,6 @@
 Like a lesson, the replay takes the place of the main window, whose cluster keeps running. Each window has a panel for the same attempt.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

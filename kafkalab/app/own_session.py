@@ -4,8 +4,6 @@ The cluster runs in a separate process, so that busy nodes do not slow down the 
 opening. The UI then shows the nodes as they start.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The paths where the desktop app stores its files."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The desktop app's main loop: sets up Qt, and runs the cluster sessions until the last window is closed."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -1,7 +1,5 @@
 """The window that shows a recording file, without a live cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final, NoReturn

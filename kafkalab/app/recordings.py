@@ -1,7 +1,5 @@
 """Opens recording files from the File menu, drag and drop, or an OS request. Each file gets its own window."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING
 

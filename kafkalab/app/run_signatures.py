@@ -1,7 +1,5 @@
 """Tells the commands that this user's app has saved from those in a project file that was copied, shared or edited."""
 
-from __future__ import annotations
-
 import hmac
 import secrets
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Saves a cluster's resolved problems, skipped records and resent dead letters, and shows them again after a restart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.analysis.incidents import StoredIncidents

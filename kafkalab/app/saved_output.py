@@ -1,7 +1,5 @@
 """Turns the saving of programs' output on and off for a cluster that the app runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Saves the applications, commands and graph of a cluster that the app runs, and shows them again when the cluster restarts."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from pathlib import Path

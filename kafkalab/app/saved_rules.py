@@ -1,7 +1,5 @@
 """Saves the fault rules for a cluster that the app runs. When the cluster restarts, the rules are restored but left disabled."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from PySide6.QtCore import QObject

@@ -1,7 +1,5 @@
 """Handles the case where the app is started with a data directory that is already in use by another process."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

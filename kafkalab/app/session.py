@@ -4,8 +4,6 @@ When the user closes the window or switches clusters, the session shows the shut
 waiting.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import threading

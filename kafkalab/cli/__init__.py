@@ -3,8 +3,6 @@
 Each command imports its modules when it runs, so that ``serve`` does not load Qt.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from copy import copy

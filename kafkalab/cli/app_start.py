@@ -1,7 +1,5 @@
 """Opens the desktop app for a command, or explains why it cannot be opened."""
 
-from __future__ import annotations
-
 import os
 from typing import TYPE_CHECKING, Any, Final
 

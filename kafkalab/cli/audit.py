@@ -1,7 +1,5 @@
 """The options, report files and exit statuses of ``kafkalab audit``. The implementation is in :mod:`kafkalab.testing.audit`."""
 
-from __future__ import annotations
-
 import logging
 import shlex
 import sys

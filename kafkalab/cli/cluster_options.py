@@ -1,13 +1,11 @@
 """The command-line options for configuring a cluster, shared by all commands that accept them."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Annotated, Any, Final, get_type_hints
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
 
@@ -191,7 +189,6 @@ def _cluster_option_signature(
 
 
 _PARAMETERS = inspect.signature(_cluster_option_signature).parameters
-_HINTS = get_type_hints(_cluster_option_signature, include_extras=True)
 
 Given = Mapping[str, Any]
 """The option values, keyed by option name. Omitted options have their default values."""
@@ -201,14 +198,12 @@ NOTHING_GIVEN: Final[Given] = MappingProxyType({name: declared.default for name,
 def takes_cluster_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add all cluster options to a command. The command receives their values as a :data:`Given` mapping in its first argument."""
     _, *own = inspect.signature(command).parameters.values()
-    hints = get_type_hints(command, include_extras=True)
 
     def run(**named: Any) -> None:
         given = {name: named.pop(name, default) for name, default in NOTHING_GIVEN.items()}
         command(given, **named)
 
-    merged = [parameter.replace(annotation=_HINTS[name]) for name, parameter in _PARAMETERS.items()]
-    merged += [parameter.replace(annotation=hints[parameter.name], kind=inspect.Parameter.KEYWORD_ONLY) for parameter in own]
+    merged = [*_PARAMETERS.values(), *(parameter.replace(kind=inspect.Parameter.KEYWORD_ONLY) for parameter in own)]
     # Typer inspects the function's name, docstring, signature and type annotations.
     run.__name__, run.__doc__ = command.__name__, command.__doc__
     vars(run)["__signature__"] = inspect.Signature(merged)

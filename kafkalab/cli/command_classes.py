@@ -1,7 +1,5 @@
 """Gives every command the same help, and answers a wrong guess with the command that was meant."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Any, Final

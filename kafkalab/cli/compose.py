@@ -2,8 +2,6 @@
 used.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import textwrap

@@ -1,7 +1,5 @@
 """Declares ``kafkalab compose`` and its subcommands. They are implemented in :mod:`kafkalab.cli.compose_run`."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from pathlib import Path
 from typing import Annotated, Any, Final

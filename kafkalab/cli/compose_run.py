@@ -1,7 +1,5 @@
 """Implements ``kafkalab compose up``, ``forward``, ``override`` and ``cluster``."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Collection, Sequence

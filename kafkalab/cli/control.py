@@ -1,7 +1,5 @@
 """``kafkalab ps`` and ``kafkalab ctl``: list and control the user's running clusters."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

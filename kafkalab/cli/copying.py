@@ -1,7 +1,5 @@
 """``kafkalab copy``. The plan and the report go to stdout, and progress goes to stderr."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 import time

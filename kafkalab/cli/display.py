@@ -1,7 +1,5 @@
 """Checks that a display is available before the UI starts, because Qt aborts the process if there is none."""
 
-from __future__ import annotations
-
 import ctypes
 import shutil
 import sys

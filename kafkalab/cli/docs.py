@@ -1,7 +1,5 @@
 """``kafkalab docs``: opens or prints a page of the manual."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Applies the escaping of control characters to every ``kafkalab`` command."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import traceback

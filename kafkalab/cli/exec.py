@@ -3,8 +3,6 @@
 The implementation is in :mod:`kafkalab.testing.execution`.
 """
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated, Final, NoReturn

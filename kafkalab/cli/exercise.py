@@ -1,7 +1,5 @@
 """``kafkalab exercise``: lists the programming exercises, creates a learner's folder, and checks the program in it."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final

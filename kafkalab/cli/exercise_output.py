@@ -1,7 +1,5 @@
 """Prints an exercise's texts, and the progress and result of a check."""
 
-from __future__ import annotations
-
 import shutil
 import textwrap
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Merges command-line configs and topics. ``--config`` overrides ``--env-file``, which overrides ``--config-file``."""
 
-from __future__ import annotations
-
 import logging
 import os
 from collections.abc import Sequence

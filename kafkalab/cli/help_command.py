@@ -1,7 +1,5 @@
 """``kafkalab help``: the help of one command, and the lists of all commands."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Final
 
 import typer

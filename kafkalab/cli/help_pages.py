@@ -1,7 +1,5 @@
 """The examples and option groups of KafkaLab's own commands. Their descriptions and options are declared with the commands."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Formats the help of KafkaLab's own commands, in the plain style of Kafka's tools."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Iterable, Iterator, Sequence

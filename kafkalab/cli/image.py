@@ -4,8 +4,6 @@ Unlike ``serve --env-file``, this entry point binds the listeners exactly as con
 to the advertised ports.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import sys

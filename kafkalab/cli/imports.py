@@ -1,7 +1,5 @@
 """Speeds up the imports that run when a command starts. The optimizations affect the whole process, so only the CLI uses this module."""
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager

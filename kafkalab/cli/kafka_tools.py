@@ -1,7 +1,5 @@
 """Registers Kafka's tools as ``kafkalab`` commands, along with the launcher and completion commands."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any

@@ -2,8 +2,6 @@
 registry.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from typing import Final

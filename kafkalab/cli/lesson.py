@@ -4,8 +4,6 @@ The exit status is 1 if a lesson was left unfinished or failed its check. It is 
 invalid.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

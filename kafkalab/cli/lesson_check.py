@@ -1,7 +1,5 @@
 """Implements ``kafkalab lesson --check``."""
 
-from __future__ import annotations
-
 import glob
 import threading
 import time

@@ -1,7 +1,5 @@
 """Runs a lesson in the terminal. Prints each step, and waits until the cluster state shows that the step is complete."""
 
-from __future__ import annotations
-
 import difflib
 import queue
 import shutil

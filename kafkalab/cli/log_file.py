@@ -1,7 +1,5 @@
 """The log file that is used when the app is started without a terminal."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import stat

@@ -1,7 +1,5 @@
 """The ``--log-level`` option."""
 
-from __future__ import annotations
-
 import logging
 from typing import Annotated, Final
 

@@ -1,7 +1,5 @@
 """``kafkalab open``: opens a recording in the app."""
 
-from __future__ import annotations
-
 import os
 import re
 from datetime import datetime, time, timedelta

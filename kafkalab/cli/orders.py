@@ -5,8 +5,6 @@ followed by the command, or ``ERROR`` followed by the command and the reason. A 
 response, and ``ledger TOPIC`` appends the counts.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable
 

@@ -1,7 +1,5 @@
 """Plays a puzzle in the terminal, with numbered moves."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import partial

@@ -1,7 +1,5 @@
 """Finds the system libraries that Qt needs on Linux. PySide6 includes Qt, but not the X11, GL and font libraries that Qt loads."""
 
-from __future__ import annotations
-
 import ctypes
 import importlib.util
 import re

@@ -1,7 +1,5 @@
 """The options of ``kafkalab import`` and ``kafkalab export``. The implementation is in :mod:`kafkalab.cli.record_transfer`."""
 
-from __future__ import annotations
-
 import io
 import sys
 from collections.abc import Sequence

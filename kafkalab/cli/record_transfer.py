@@ -1,7 +1,5 @@
 """Runs ``kafkalab import`` and ``kafkalab export``. Records go to stdout, and everything else to stderr."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """The ``--record`` option, shared by several commands."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated

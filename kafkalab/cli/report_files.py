@@ -1,7 +1,5 @@
 """The ``--json`` and ``--junit`` files of ``kafkalab audit`` and ``kafkalab exercise check``."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Callable, Collection

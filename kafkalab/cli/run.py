@@ -1,7 +1,5 @@
 """``kafkalab run``: run a command, or follow a log file, for a cluster that is already running."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import sys

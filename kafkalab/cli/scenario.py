@@ -3,8 +3,6 @@
 The exit status is 1 if a guarantee was violated, and 2 if the scenario does not exist.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from pathlib import Path

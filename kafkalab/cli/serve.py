@@ -3,8 +3,6 @@
 The command prints one line per node to stdout, followed by ``READY`` once a test record has been produced and fetched.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import queue

@@ -1,7 +1,5 @@
 """Handles Ctrl+C and SIGTERM for commands that need to clean up and print a report before they exit."""
 
-from __future__ import annotations
-
 import signal
 import threading
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 The exit status is 1 if a run failed. A run depends only on its seed and the options, not on the machine.
 """
 
-from __future__ import annotations
-
 import gc
 import logging
 import math

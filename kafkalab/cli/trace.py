@@ -1,7 +1,5 @@
 """``kafkalab serve --trace``: prints a line for each completed request."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

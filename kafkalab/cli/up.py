@@ -1,7 +1,5 @@
 """``kafkalab up``: start a project's own cluster and the services of its Procfile."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 

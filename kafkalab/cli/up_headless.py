@@ -1,7 +1,5 @@
 """Implements ``kafkalab up --headless``, which runs a project's cluster and services in the terminal."""
 
-from __future__ import annotations
-
 import os
 import queue
 import signal

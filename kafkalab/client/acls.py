@@ -1,7 +1,5 @@
 """Listing, creating and deleting access control entries."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -11,8 +11,6 @@ looking up leaders and coordinators again each time::
     client.retry(attempt)
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

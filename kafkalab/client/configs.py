@@ -1,7 +1,5 @@
 """Topic and broker configs (DescribeConfigs, IncrementalAlterConfigs)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

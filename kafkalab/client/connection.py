@@ -1,7 +1,5 @@
 """A broker connection that negotiates API versions and sends one request at a time."""
 
-from __future__ import annotations
-
 import io
 import math
 import socket

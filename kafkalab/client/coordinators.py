@@ -1,7 +1,5 @@
 """Sends requests to group and transaction coordinators. Requests are retried while a coordinator is moving or loading its state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The exceptions raised by the Kafka client. Their messages are shown to the user."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors

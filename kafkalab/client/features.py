@@ -1,7 +1,5 @@
 """Reads a cluster's feature levels (KIP-584) from ApiVersions responses, and upgrades them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final, NamedTuple
 

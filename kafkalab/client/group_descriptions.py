@@ -1,7 +1,5 @@
 """Lists groups of all types, and describes consumer groups that use the classic or consumer protocol."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final, NamedTuple

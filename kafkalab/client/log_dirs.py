@@ -1,7 +1,5 @@
 """Describes broker log directories and moves replicas between them (KIP-113)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple

@@ -2,8 +2,6 @@
 secrets.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 import sys

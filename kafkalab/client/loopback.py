@@ -1,7 +1,5 @@
 """Makes a connection to a dead local broker fail immediately on Windows too."""
 
-from __future__ import annotations
-
 import ctypes
 import socket
 import struct

@@ -1,7 +1,5 @@
 """Parses bootstrap addresses and Metadata responses."""
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Iterable, Mapping

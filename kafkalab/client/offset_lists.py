@@ -1,7 +1,5 @@
 """Parses offset CSV files from ``kafka-consumer-groups --export``, including files re-saved by a spreadsheet."""
 
-from __future__ import annotations
-
 import csv
 import re
 from typing import Final

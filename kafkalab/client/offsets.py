@@ -1,7 +1,5 @@
 """Looks up the earliest and latest offsets of partitions, and offsets by timestamp (ListOffsets)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

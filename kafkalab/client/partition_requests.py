@@ -1,7 +1,5 @@
 """Sends multi-partition requests to the leaders. Each partition succeeds or fails independently."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any, NamedTuple, Protocol, TypeVar
 

@@ -1,7 +1,5 @@
 """Plans partition reassignments that balance the replicas with little data movement."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Formats commands so that they run in both Windows PowerShell 5.1 and PowerShell 7."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final

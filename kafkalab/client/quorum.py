@@ -1,7 +1,5 @@
 """Sends requests to the controller quorum and changes its voter set (KIP-853)."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 """Partition reassignments (KIP-455), replication throttles (KIP-73) and leader elections (KIP-460)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Computes a group's new offsets for a reset, following ``kafka-consumer-groups --reset-offsets`` (KIP-122)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 

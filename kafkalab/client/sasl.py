@@ -1,7 +1,5 @@
 """Client-side SASL authentication (KIP-152)."""
 
-from __future__ import annotations
-
 import secrets
 import time
 from collections.abc import Callable, Mapping

@@ -3,8 +3,6 @@
 A plaintext client does not import the TLS and SASL modules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property

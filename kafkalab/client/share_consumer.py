@@ -7,8 +7,6 @@
 A background thread sends heartbeats, so a slow consumer stays in the group. Its record locks can still expire.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 import uuid

@@ -1,7 +1,5 @@
 """Manages the start offsets of share groups (KIP-932). Start offsets are the equivalent of a consumer group's committed offsets."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Counts the requests that the clients in this process send to a set of brokers."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Collection
 from typing import Final

@@ -4,8 +4,6 @@ When a client exceeds its quota, the broker responds immediately and then stops 
 request sent during that time would time out, and a request on a new connection would bypass the quota.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable

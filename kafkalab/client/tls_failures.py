@@ -1,7 +1,5 @@
 """Explains why a client's TLS handshake failed and how to fix the problem."""
 
-from __future__ import annotations
-
 import ssl
 from typing import Final
 

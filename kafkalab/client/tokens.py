@@ -1,7 +1,5 @@
 """Obtains a client's OAuth token from an identity provider or a file."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Builds the Apache Kafka CLI commands that are equivalent to UI and lesson actions."""
 
-from __future__ import annotations
-
 import shlex
 import sys
 from collections.abc import Collection, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Creating, describing and deleting topics, adding partitions, and deleting records."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 

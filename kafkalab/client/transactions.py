@@ -1,7 +1,5 @@
 """Admin operations for finding and aborting transactions (KIP-664)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING, Any, Unpack
 

@@ -1,7 +1,5 @@
 """A TCP or TLS stream whose blocking calls have a deadline and can be cancelled from another thread."""
 
-from __future__ import annotations
-
 import io
 import os
 import selectors

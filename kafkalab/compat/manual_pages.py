@@ -1,7 +1,5 @@
 """The manual pages that were renamed or merged after a release, so that help links to them keep working."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Allows modules that have moved to be imported from their old paths, with a ``DeprecationWarning``."""
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import sys

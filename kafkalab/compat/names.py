@@ -1,7 +1,5 @@
 """Deprecated aliases for names that were renamed or removed after being released."""
 
-from __future__ import annotations
-
 import pkgutil
 import warnings
 from collections.abc import Callable, Mapping

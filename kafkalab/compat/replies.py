@@ -5,8 +5,6 @@ original wording, and only if its output is not a terminal. When you reword a me
 its key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

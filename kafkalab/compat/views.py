@@ -1,7 +1,5 @@
 """The successors of the pages and tabs that earlier releases named in saved windows, recordings and shortcuts."""
 
-from __future__ import annotations
-
 from typing import Final
 
 _SUCCESSORS: Final = {

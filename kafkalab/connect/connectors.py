@@ -1,7 +1,5 @@
 """Connector state, read from the internal topics or from a worker's REST API."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final

@@ -2,8 +2,6 @@
 nor the REST API exposes their names.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress

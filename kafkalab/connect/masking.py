@@ -1,7 +1,5 @@
 """Masks passwords in connector configs and in any text that may contain those passwords."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from typing import Final

@@ -4,8 +4,6 @@ The record formats follow Kafka's KafkaConfigBackingStore, KafkaStatusBackingSto
 Records in any other format are skipped.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict, deque

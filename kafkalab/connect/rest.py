@@ -1,7 +1,5 @@
 """The Connect REST API calls that the UI uses, and their response types."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Any, Literal

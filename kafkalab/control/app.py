@@ -1,7 +1,5 @@
 """The routes of the control API."""
 
-from __future__ import annotations
-
 import logging
 import re
 from functools import partial

@@ -1,7 +1,5 @@
 """Parses and validates an operation's arguments from a JSON body, a URL or a command line."""
 
-from __future__ import annotations
-
 import shlex
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping, Sequence

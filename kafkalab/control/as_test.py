@@ -4,8 +4,6 @@ The generated tests follow the same steps as the pytest version in :mod:`kafkala
 appear in the generated code only as JSON string literals.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Callable, Mapping

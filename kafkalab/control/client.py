@@ -1,7 +1,5 @@
 """A blocking client for the control API. It never uses proxies or follows redirects, because either could leak the token."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import selectors

@@ -1,7 +1,5 @@
 """What the control API and its clients agree on. ``kafkalab ctl`` imports this module for every call, so it must stay light."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable

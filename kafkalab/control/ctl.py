@@ -4,8 +4,6 @@ Tests call it in loops, and most of a call's time goes into imports. A plain com
 running clusters is imported only if the environment does not name one.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

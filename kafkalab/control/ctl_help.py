@@ -1,7 +1,5 @@
 """Writes ``kafkalab ctl help`` from the docstrings of the Python API, in the syntax of the command line."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

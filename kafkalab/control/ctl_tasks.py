@@ -1,7 +1,5 @@
 """The commands of ``kafkalab ctl``, grouped by task. Only their names are here, so that listing them imports no engine."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

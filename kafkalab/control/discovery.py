@@ -4,8 +4,6 @@ Each cluster writes a JSON file, and holds a lock on a second file to show that 
 killed. A process id would be less reliable, because an unrelated process can reuse it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """What new users type, and the command that they want. A guess is never run: it fails with that command."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Formats the comparison of a join's keys for a terminal."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.joins.results import STATUS_WORDS, ComparedKey, JoinInput, JoinReport, KeyComparison, KeyPosition

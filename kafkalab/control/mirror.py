@@ -2,8 +2,6 @@
 and queries over HTTP.
 """
 
-from __future__ import annotations
-
 import inspect
 import math
 import threading

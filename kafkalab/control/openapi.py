@@ -1,7 +1,5 @@
 """Generates the OpenAPI document of the control API."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, Final
 

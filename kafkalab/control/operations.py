@@ -1,7 +1,5 @@
 """The operations of the HTTP API, derived from the command and query definitions."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Mapping

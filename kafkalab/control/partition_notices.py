@@ -1,7 +1,5 @@
 """Notices about partition states that make a correct result look wrong."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.lab.snapshot import ClusterSnapshot

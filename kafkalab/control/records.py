@@ -4,8 +4,6 @@ Records have the same fields as in an exported file: text stays text, and binary
 pass through as raw JSON, so that their numbers keep every digit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Starts and stops a cluster's control API. This module is imported during cluster startup, so it must not import the HTTP libraries."""
 
-from __future__ import annotations
-
 import logging
 import os
 import secrets

@@ -1,7 +1,5 @@
 """Starts a cluster's control API. The route modules are not imported until the first client connects."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.control.service import ControlService

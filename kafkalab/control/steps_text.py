@@ -1,7 +1,5 @@
 """Formats an application's steps for a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

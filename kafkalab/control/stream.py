@@ -4,8 +4,6 @@ Telemetry is read only when the socket can accept more data, so a slow reader ne
 events, but still receives the latest state.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import AsyncIterator

@@ -4,8 +4,6 @@ Messages contain only data, never code. They are decoded into a fixed set of typ
 in a recording.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from io import BufferedIOBase

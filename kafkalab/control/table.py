@@ -1,7 +1,5 @@
 """Formats plain-text tables for the terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from kafkalab.engine.common.texts import one_line

@@ -1,7 +1,5 @@
 """Formats the results of control API calls for a terminal. A result that has no dedicated formatter is shown as indented JSON."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Copies topics, records, group offsets and ACLs from one Kafka cluster to another, connecting to both as a regular client."""
 
-from __future__ import annotations
-
 from kafkalab.copy.plan import CopyOptions, CopyPlan, CopyProgress, CopyWish
 from kafkalab.copy.planning import plan_copy
 from kafkalab.copy.running import CopyReport, run_copy

@@ -4,8 +4,6 @@ A Produce request can hold only one batch per partition, so each batch needs its
 batches are merged. For large batches, only the batch header is rewritten. Record keys, values and headers are never decoded.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

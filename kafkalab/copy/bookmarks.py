@@ -4,8 +4,6 @@ Bookmarks are stored on the target cluster, alongside a consumer group's committ
 lost.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """A Kafka client that does not time out when a quota throttles it. It waits for the throttling to end."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

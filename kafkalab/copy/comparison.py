@@ -8,8 +8,6 @@ Offset translation is exact if the source still has every copied record, or if t
 offset can be too low, but never too high.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field

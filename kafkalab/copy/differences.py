@@ -1,7 +1,5 @@
 """Finds records and keys that exist on only one of the two clusters. The record-by-record comparison does not detect these differences."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Defines the options, plan and progress reports for copying data between clusters. The CLI and the UI share the messages defined here."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase

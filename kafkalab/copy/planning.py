@@ -1,7 +1,5 @@
 """Inspects the source and target clusters to decide what to copy."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The schema registry requests used when copying between clusters."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Final, TypeVar
 from urllib.parse import quote

@@ -3,8 +3,6 @@
 ACLs come last because they can revoke access for the client that is doing the copying.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping

@@ -5,8 +5,6 @@ used for a different schema, the conflict is added to the plan's ``problems`` if
 behind with a note.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 from itertools import islice

@@ -2,8 +2,6 @@
 state on the target cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from fnmatch import fnmatchcase
 from typing import Final

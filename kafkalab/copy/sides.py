@@ -1,7 +1,5 @@
 """Represents the source and target clusters in a copy operation, and labels each error with the cluster that it came from."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager

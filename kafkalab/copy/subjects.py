@@ -1,7 +1,5 @@
 """Matches registry subjects to topics, and words the notes about the subjects that a copy leaves behind."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Chooses the replication factor and configs for topics on the target cluster. Each new topic is checked with a validate-only request."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Mapping
 from contextlib import suppress

@@ -8,8 +8,6 @@ Copying does not use transactions. An aborted attempt would leave duplicate reco
 skip aborted records.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Reads an exercise from its directory, and lists the built-in ones."""
 
-from __future__ import annotations
-
 import os
 import tomllib
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Creates the folder in which a learner writes the program. An existing file is never changed."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from itertools import islice

@@ -1,7 +1,5 @@
 """Generates an exercise's input from a seed, together with the output that each record must lead to."""
 
-from __future__ import annotations
-
 import json
 from random import Random
 from typing import Any, Final, NamedTuple

@@ -1,7 +1,5 @@
 """Runs a check in a child process, so that its clusters do not slow down the app. The child is :mod:`kafkalab.grading.child`."""
 
-from __future__ import annotations
-
 import secrets
 import threading
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Formats the result of a check as JSON and as JUnit XML."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The result of checking a learner's program. Its sentences are translatable, and may quote the program's untrusted output."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple

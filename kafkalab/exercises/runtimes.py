@@ -1,7 +1,5 @@
 """Provides what the starters need to run: KafkaLab's own Python, and the JARs of the Java client."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The contents of an exercise's ``exercise.toml``. It is only data, so reading or checking an exercise runs none of its author's code."""
 
-from __future__ import annotations
-
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct, field

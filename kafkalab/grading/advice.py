@@ -1,7 +1,5 @@
 """The fixes that differ between client libraries. Each must give safe code when it is followed word for word."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, KAFKAJS

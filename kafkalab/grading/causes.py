@@ -3,8 +3,6 @@
 A fix is named only if the requests prove the mistake. Otherwise, the cause is the record's story, and the rule that the program broke.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

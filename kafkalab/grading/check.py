@@ -1,7 +1,5 @@
 """Runs an exercise's cases in order, each on a new cluster. The program runs in the current directory."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """The process that :mod:`kafkalab.exercises.process` starts. It runs one check, which is canceled when the parent closes the link."""
 
-from __future__ import annotations
-
 import logging
 import os
 import threading

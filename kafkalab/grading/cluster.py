@@ -1,7 +1,5 @@
 """Sets up the temporary cluster for one case."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Compares the records that a program has written with those that an exercise expects."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Each holds a request of the program, which stretches a race of milliseconds unti
 the wait for a program that does not make it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress

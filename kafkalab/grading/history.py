@@ -1,7 +1,5 @@
 """Keeps what a program did with each input record, from its captured requests. All times are on the running clock."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from typing import Final, Literal, NamedTuple

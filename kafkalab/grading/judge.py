@@ -1,7 +1,5 @@
 """Decides whether a run has passed, and names the records that are wrong."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Final

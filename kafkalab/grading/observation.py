@@ -1,7 +1,5 @@
 """What is known about one run of a learner's program. The verdict and its cause are functions of this alone."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final

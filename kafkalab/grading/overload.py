@@ -1,7 +1,5 @@
 """Voids a run during which the machine was overloaded or asleep. The faults and the time limits assume that the program gets CPU time."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
 from kafkalab.engine.telemetry.sleep import ComputerSlept

@@ -1,7 +1,5 @@
 """Describes a program that does not compile, crashes, or never connects."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.output.exceptions import ExceptionReader

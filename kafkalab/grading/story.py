@@ -1,7 +1,5 @@
 """Tells what happened to one input record, in order. It states only what the brokers and the check saw."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from typing import Final, NamedTuple

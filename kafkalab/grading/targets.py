@@ -4,8 +4,6 @@ The best target is in the middle of its input partition. Later records then over
 a poll.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections import defaultdict
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Runs a learner's program once, observes it, and decides when the run has shown enough."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The public Python API, which provides a Kafka cluster as a context manager for scripts and tests."""
 
-from __future__ import annotations
-
 import logging
 import os
 from collections.abc import Iterable, Mapping, Sequence

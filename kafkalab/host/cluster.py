@@ -1,7 +1,5 @@
 """A complete local cluster: its nodes, control API and schema registry. The app, the CLI and :class:`kafkalab.Lab` all use it."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

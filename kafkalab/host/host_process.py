@@ -5,8 +5,6 @@ process. The child loads the engine as soon as it starts. The parent can therefo
 the cluster options.
 """
 
-from __future__ import annotations
-
 import importlib
 import sys
 import threading

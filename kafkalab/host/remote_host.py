@@ -5,8 +5,6 @@ child process runs :mod:`kafkalab.host.host_process`. Any telemetry that the chi
 process before the command returns.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """Restarts an application stepping, from the records with which its last process began."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress

@@ -4,8 +4,6 @@ These clients connect to the brokers over the Kafka protocol, so their requests 
 retries are implemented in :mod:`kafkalab.client`.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Argument type checks that give clearer messages than Python's own errors."""
 
-from __future__ import annotations
-
 from types import UnionType
 from typing import Final
 

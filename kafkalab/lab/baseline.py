@@ -6,8 +6,6 @@ could be rejected due to an ACL, quota or config left behind by a test.
 Functions that take a node argument are run on that node's thread by ``Runner.visit``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from functools import partial

@@ -3,8 +3,6 @@
 Each step leaves the cluster consistent. If KafkaLab is killed partway through, the broker rejoins the next time the cluster starts.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from typing import Final

@@ -5,15 +5,13 @@ the text command's syntax and the dialog's fields; the decorator supplies the UI
 It can be rendered as text or Python code, and sent to the cluster process.
 """
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
 from types import MappingProxyType, NoneType, UnionType
-from typing import Annotated, Any, Final, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, Final, Literal, TypeVar, Union, get_args, get_origin
 
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
@@ -180,14 +178,8 @@ class Command:
     @cached_property
     def parameters(self) -> tuple[Parameter, ...]:
         """The command's parameters in declaration order, excluding ``self``."""
-        declared = [parameter for name, parameter in inspect.signature(self.method).parameters.items() if name != "self"]
-        # Do not resolve the return annotation, because this process may not have imported that type.
-        hints = get_type_hints(
-            type("", (), {"__annotations__": {parameter.name: parameter.annotation for parameter in declared}}),
-            self.method.__globals__,
-            include_extras=True,
-        )
-        return tuple(_parameter(parameter, hints[parameter.name]) for parameter in declared)
+        _self, *declared = inspect.signature(self.method).parameters.values()
+        return tuple(_parameter(parameter) for parameter in declared)
 
     def parameter(self, name: str) -> Parameter:
         """Look up a parameter by name."""
@@ -330,8 +322,8 @@ def commands_of(holder: type) -> Mapping[str, Command]:
     return MappingProxyType({name: Command(name, method.marks, method) for name, method in marked})
 
 
-def _parameter(parameter: inspect.Parameter, hint: Any) -> Parameter:
-    kind, choices, takes_none = _kind_of(hint)
+def _parameter(parameter: inspect.Parameter) -> Parameter:
+    kind, choices, takes_none = _kind_of(parameter.annotation)
     return Parameter(parameter.name, kind, parameter.default, parameter.kind is inspect.Parameter.KEYWORD_ONLY, choices, takes_none)
 
 

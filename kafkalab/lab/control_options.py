@@ -1,7 +1,5 @@
 """Options for a cluster's control API."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from kafkalab.engine.common.endpoints import LOCALHOST

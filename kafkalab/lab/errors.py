@@ -1,7 +1,5 @@
 """The exceptions that :class:`ClusterHost` raises. Their messages are written for end users."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping
 from typing import Self

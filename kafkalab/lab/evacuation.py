@@ -1,7 +1,5 @@
 """Plans and validates the replica moves needed to remove a broker."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from kafkalab.client.placement import Plan, Spread

@@ -1,7 +1,5 @@
 """Deletes all records and offsets of a running cluster with ordinary admin requests."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Final, NamedTuple

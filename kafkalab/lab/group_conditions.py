@@ -3,8 +3,6 @@
 Each function returns None if its condition is met. Otherwise, it returns a sentence fragment that explains why not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Cluster health checks, based on telemetry and on which nodes are running."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Cluster properties that are available once the cluster has started."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, fields
 from pathlib import Path
 from typing import Self

@@ -1,7 +1,5 @@
 """The interface for running commands and queries on a KafkaLab cluster, and a base class for proxies that forward these calls."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import wraps
 from typing import Any, Final

@@ -4,8 +4,6 @@ A node's metadata mode is changed in ``cluster.json`` only while the node is dow
 the file specifies.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Callable, Mapping

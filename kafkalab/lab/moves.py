@@ -4,8 +4,6 @@ Kafka never removes a replication throttle automatically. A leftover throttle wo
 later.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence

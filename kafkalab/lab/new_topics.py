@@ -1,7 +1,5 @@
 """Parses the initial topics given on the command line, and creates them at startup."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Iterable, Mapping

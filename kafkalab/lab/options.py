@@ -1,7 +1,5 @@
 """Cluster startup options."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The file that lists the configs which a command has changed temporarily. It exists only while there are such configs."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

@@ -4,8 +4,6 @@ A query is a method of :class:`~kafkalab.lab.interface.ClusterInterface` decorat
 a command (:mod:`kafkalab.lab.command`) changes it. Queries have no menu entry or text command, and do not appear in recordings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from types import MappingProxyType

@@ -1,7 +1,5 @@
 """Adds support for recording a cluster's activity to a file. The recorder is imported only if recording is enabled."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import threading

@@ -1,7 +1,5 @@
 """Resets a cluster to its initial state, for the pytest fixture and the control API."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from functools import partial

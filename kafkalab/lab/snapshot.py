@@ -1,7 +1,5 @@
 """The cluster snapshot types returned by :meth:`ClusterHost.describe`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from types import MappingProxyType

@@ -3,8 +3,6 @@
 An original value is saved before the config changes, and forgotten only after it has been restored.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Collection, Mapping

@@ -5,8 +5,6 @@ its marker file contains the directory's own random name. As a result, directori
 deleted.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Lists the built-in lessons and any custom lessons in a teacher's directory, without loading the engine."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Tests a lesson on real clusters. Correct solutions must pass without a warning, and wrong solutions must fail with an explanation."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Translates a lesson's producer and consumer commands into Kafka CLI commands and confluent-kafka Python code."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Mapping

@@ -2,8 +2,6 @@
 ``or``.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The baseline is the cluster at the start of the step. Anything that the step's o
 A command whose effect is not watched here gets a general remark. A repeated action or another solution gets none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial

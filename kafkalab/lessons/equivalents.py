@@ -2,8 +2,6 @@
 lesson file does not provide its own examples.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Errors in lesson files."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from pathlib import Path

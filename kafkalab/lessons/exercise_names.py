@@ -1,7 +1,5 @@
 """The names of the exercises. The app counts them at startup, without reading their files."""
 
-from __future__ import annotations
-
 from typing import Final
 
 BUILT_IN: Final = (

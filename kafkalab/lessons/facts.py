@@ -1,7 +1,5 @@
 """Snapshots of a lesson's cluster, built from the state that its nodes and clients report."""
 
-from __future__ import annotations
-
 import time
 from bisect import bisect_left
 from collections.abc import Callable, Hashable, Mapping, Sequence

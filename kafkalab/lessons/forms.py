@@ -1,7 +1,5 @@
 """Input forms for lesson steps. A form lets the learner edit the ``KEY=VALUE`` arguments of the step's commands."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final

@@ -5,8 +5,6 @@ Each entry has a level 3 heading and a paragraph, followed by a line that lists 
 from the English heading. In a translation, the English heading follows the translated heading in brackets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from functools import cache

@@ -2,8 +2,6 @@
 its own directories, addresses or code.
 """
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Annotated, Final

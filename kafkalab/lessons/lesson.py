@@ -1,7 +1,5 @@
 """The data model of a parsed lesson in one language."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

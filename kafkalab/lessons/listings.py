@@ -1,7 +1,5 @@
 """The source code and the live values that a step lists in its card."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.lessons.lesson import LessonStep

@@ -1,7 +1,5 @@
 """The lesson commands that stand for the Poll, Commit and Seek buttons of *Your consumer*."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The commands in a lesson: cluster commands, client commands, ``wait``, ``remember`` and ``clear-findings``."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Mapping, Sequence

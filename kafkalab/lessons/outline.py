@@ -3,8 +3,6 @@
 The content of these parts is not parsed here, which makes it fast to list a directory of lessons.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from pathlib import Path

@@ -4,8 +4,6 @@ A step is complete when the cluster reaches the expected state, no matter how it
 the same thread.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

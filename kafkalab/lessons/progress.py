@@ -1,7 +1,5 @@
 """Tracks finished and unfinished lessons in a file shared by the desktop app and the CLI."""
 
-from __future__ import annotations
-
 import json
 import logging
 from pathlib import Path

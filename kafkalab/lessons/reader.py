@@ -1,7 +1,5 @@
 """Parses lesson files and reports errors with line numbers. resources/manual/writing-lessons.md describes the format."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence

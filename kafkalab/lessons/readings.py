@@ -4,8 +4,6 @@ in braces.
 Values are substituted after commands are tokenized and Markdown is parsed, so a value cannot inject commands or markup.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Words a failed command for the learner. The command's text is meant only for the lesson's author."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors

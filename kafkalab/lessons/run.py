@@ -1,7 +1,5 @@
 """Runs a lesson in a background thread. Used by both the desktop app and the CLI."""
 
-from __future__ import annotations
-
 import logging
 import queue
 import threading

@@ -1,7 +1,5 @@
 """Lesson commands that do the work of an Avro serializer, with the lesson's own schema registry."""
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import suppress

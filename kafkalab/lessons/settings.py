@@ -1,7 +1,5 @@
 """The broker and topic configs that lessons may set. None of them can refer to a file, an address or external code."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

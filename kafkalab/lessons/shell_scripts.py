@@ -4,8 +4,6 @@ A line is a comment, a call of a program, or fixed text that goes to a program o
 ``seq``, or from a ``for`` loop that repeats one of them. ``shlex`` cannot read such a line, because it does not tell ``|`` from ``"|"``.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator, Sequence

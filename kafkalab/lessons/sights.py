@@ -2,8 +2,6 @@
 optional.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """A lesson's environment: a dedicated cluster and its built-in clients."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The sequence of lessons in the course."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

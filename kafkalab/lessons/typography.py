@@ -2,8 +2,6 @@
 correct, but is parsed differently.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """The view model of a running lesson. Placeholders in its texts have already been replaced with values from the cluster."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple

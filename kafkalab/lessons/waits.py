@@ -3,8 +3,6 @@
 The check analyzes the lesson file instead of timing a run, so its result does not depend on machine load.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """What each party of a puzzle believes or holds, in words. The window and the terminal share them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """A waiting message's protocol name and fields."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

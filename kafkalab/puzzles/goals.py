@@ -1,7 +1,5 @@
 """The goals. Each is judged from a position, never from the moves that led there."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, NamedTuple
 

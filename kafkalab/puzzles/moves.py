@@ -1,7 +1,5 @@
 """The rules: which moves a position allows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.puzzles.position import Cargo, Move, Position, Verb

@@ -1,7 +1,5 @@
 """Says what a move has caused, from the engine's events and the difference between two positions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """A learner's way through one puzzle: solve it, pick a fix, and play again. The window and the terminal both drive this class."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Final, NamedTuple
 

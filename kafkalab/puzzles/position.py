@@ -1,7 +1,5 @@
 """A position of the game, and the moves between positions. These are plain values, which do not refer to the running engine."""
 
-from __future__ import annotations
-
 import hashlib
 from enum import StrEnum
 from typing import Final, NamedTuple

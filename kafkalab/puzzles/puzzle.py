@@ -1,7 +1,5 @@
 """A puzzle, and the fixes that the learner can try after solving it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

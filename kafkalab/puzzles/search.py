@@ -4,8 +4,6 @@ Hints and dead ends come from a search that visits each position once. That igno
 Whatever a puzzle calls proven comes from playing every sequence of moves, up to a stated length.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from contextlib import closing

@@ -1,7 +1,5 @@
 """What a puzzle starts with: the cluster's and the clients' configs, and the faults that the learner may cause."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The stored results of the search, in ``resources/puzzles``. The generator ``puzzle_solutions.py`` writes them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """The Kafka terms that the puzzles use, each explained in one line."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable

@@ -1,7 +1,5 @@
 """Plain words for a puzzle's messages, moves and rules. The window and the terminal share them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

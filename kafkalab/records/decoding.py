@@ -1,7 +1,5 @@
 """Decodes a topic's keys and values, using the chosen formats or Kafka's internal record formats."""
 
-from __future__ import annotations
-
 from typing import Any, Final, Literal
 
 from kafkalab.analysis.schema_ids import schema_header

@@ -3,8 +3,6 @@
 By default, Python's ``json`` module converts numbers to floats, which turns 99999999999999.99 into 99999999999999.98.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

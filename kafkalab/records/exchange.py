@@ -3,8 +3,6 @@
 The filter and format modules are imported on first use, to keep the cluster's startup fast.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 import warnings
@@ -67,7 +65,7 @@ class RecordExchange(ClusterInterface):
         value_format: str = "auto",
         partitioner: str | None = None,
         timeout: float = TIMEOUT_S,
-    ) -> TopicRecord:
+    ) -> "TopicRecord":
         """Write a record to an existing topic in the same way as the topic's producers, and return it as it was stored.
 
         :param value: bytes are sent unchanged, and None is a tombstone. Anything else is encoded with the topic's schema, or like the
@@ -117,7 +115,7 @@ class RecordExchange(ClusterInterface):
 
     def find_records(
         self, topic: str, where: str = "", *, limit: int | None = None, timeout: float = TIMEOUT_S, strict: bool = False
-    ) -> list[TopicRecord]:
+    ) -> list["TopicRecord"]:
         """Return the records that match a filter, oldest first. Records of aborted and open transactions are left out.
 
         Like a consumer, it reads only up to the high watermark.
@@ -134,7 +132,7 @@ class RecordExchange(ClusterInterface):
 
     def wait_for_records(
         self, topic: str, where: str = "", *, count: int = 1, timeout: float = TIMEOUT_S, strict: bool = False
-    ) -> list[TopicRecord]:
+    ) -> list["TopicRecord"]:
         """Wait until ``count`` records match a filter, and return them.
 
         Records that are already in the topic count too, and the topic need not exist yet.

@@ -1,7 +1,5 @@
 """Finds the committed records of a topic that match a filter, for a test to assert on. It also says why a result may mislead."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

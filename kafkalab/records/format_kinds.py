@@ -1,7 +1,5 @@
 """The names of the record formats. This module imports no format, so the CLI can list them without slowing its start."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Final
 

@@ -3,8 +3,6 @@
 If this work ran on a thread in the UI process, it would hold the GIL and delay every call from Qt into Python.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Sequence
 from functools import partial

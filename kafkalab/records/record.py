@@ -1,7 +1,5 @@
 """A record with its position in a topic and its batch metadata."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass

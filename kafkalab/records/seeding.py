@@ -2,8 +2,6 @@
 generates calls to these helpers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 

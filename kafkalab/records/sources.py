@@ -1,7 +1,5 @@
 """Streams the results of a query for export."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Generator, Mapping

@@ -1,7 +1,5 @@
 """Parses user-entered times and durations, in English and Korean."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, date, datetime, timedelta, tzinfo
 from email.utils import parsedate_to_datetime

@@ -1,7 +1,5 @@
 """The ASGI application that connects the HTTP server to the schema registry's REST API."""
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable, Collection, Mapping

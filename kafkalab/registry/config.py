@@ -1,7 +1,5 @@
 """The configs that the registry acts on, and the metadata and rules that they add to a new schema."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Final, Self
 
 import msgspec

@@ -3,8 +3,6 @@
 Keys must have the same field order and spacing as in Confluent's registry, because compaction compares keys byte by byte.
 """
 
-from __future__ import annotations
-
 import hashlib
 import uuid
 from functools import cached_property

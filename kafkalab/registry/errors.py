@@ -1,7 +1,5 @@
 """The errors that the registry returns to its clients."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 

@@ -1,7 +1,5 @@
 """Emits telemetry events for rejected schemas, unknown schema ids and the registry's notices. Each event identifies the client."""
 
-from __future__ import annotations
-
 import re
 import threading
 import time

@@ -1,7 +1,5 @@
 """Finds the registered version that a request's schema stands for."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

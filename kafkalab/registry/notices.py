@@ -1,7 +1,5 @@
 """What the registry tells the user about a request that it accepts, but that Confluent's registry would handle differently."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Resolves a schema's references against the registry, and caches the parsed schemas."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Parses the path, query parameters and body of a REST request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The routes of Confluent's Schema Registry REST API, independent of any HTTP library."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from http import HTTPStatus
 from typing import Any, Final, Protocol, TypeVar

@@ -3,8 +3,6 @@
 This module is imported during cluster startup. The HTTP and schema libraries are not imported until the first client connects.
 """
 
-from __future__ import annotations
-
 import logging
 import socket
 import threading

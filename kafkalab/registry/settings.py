@@ -1,7 +1,5 @@
 """Reads and changes configs and modes. A subject of None stands for the whole registry. All functions raise :class:`RegistryError`."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 from kafkalab.registry.entries import LEVEL_FIELD, MODES, Json, subject_entry, without_nulls

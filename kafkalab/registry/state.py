@@ -1,7 +1,5 @@
 """The registry's state, which is rebuilt by replaying the ``_schemas`` topic."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Hashable
 from typing import Final

@@ -7,8 +7,6 @@ A write that times out may still succeed later. If the next change went ahead an
 prevent this, the idempotent producer keeps the batch and finishes writing it before the next change is prepared.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

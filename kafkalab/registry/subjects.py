@@ -1,7 +1,5 @@
 """The rules for registering, finding and deleting schemas. All functions raise :class:`RegistryError` on failure."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Creates and checks the ``_schemas`` topic."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.client.client import KafkaClient

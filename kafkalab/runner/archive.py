@@ -1,7 +1,5 @@
 """Writes a program's output to the files in its cluster's data directory, without its secrets."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The programs and log files that the app has asked for. Their runners share one child process."""
 
-from __future__ import annotations
-
 import logging
 import os
 import secrets

@@ -1,7 +1,5 @@
 """The child process of :class:`~kafkalab.runner.background.BackgroundRuns`. It has all the runs, and ends when its parent lets go of it."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

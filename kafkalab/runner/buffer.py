@@ -1,7 +1,5 @@
 """Holds the end of a stream of output, so that its writer never waits for its reader."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

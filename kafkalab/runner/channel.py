@@ -1,7 +1,5 @@
 """Carries one stream of a program's output to buffers, and to where it would have gone without KafkaLab."""
 
-from __future__ import annotations
-
 import os
 import select
 import subprocess

@@ -1,7 +1,5 @@
 """Decodes output that is not UTF-8."""
 
-from __future__ import annotations
-
 import locale
 import re
 import sys

@@ -1,7 +1,5 @@
 """Prints the output of several services on one stream, with a name before each line."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 import time

@@ -1,7 +1,5 @@
 """Waits for pipes and terminals on POSIX systems."""
 
-from __future__ import annotations
-
 import select
 import sys
 from collections.abc import Collection

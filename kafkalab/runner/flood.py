@@ -1,7 +1,5 @@
 """Divides a flood of output into the ends, which are read line by line, and the middle, whose exceptions are only counted."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from io import BytesIO
 from itertools import accumulate

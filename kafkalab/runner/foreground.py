@@ -1,7 +1,5 @@
 """Implements ``kafkalab run``, which runs a command in the user's terminal against a cluster that is already running."""
 
-from __future__ import annotations
-
 import os
 import queue
 import sys

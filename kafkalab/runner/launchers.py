@@ -3,8 +3,6 @@
 A launcher that forwards SIGTERM would make the program get it twice, and the second one ends many programs at once.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

@@ -1,7 +1,5 @@
 """Splits a program's bytes into lines of plain text."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from typing import Final

@@ -1,7 +1,5 @@
 """Keeps the locale that Python has chosen for itself away from the user's programs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Final

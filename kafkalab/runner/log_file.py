@@ -1,7 +1,5 @@
 """Reads what is added to a log file."""
 
-from __future__ import annotations
-
 import codecs
 import glob
 import os

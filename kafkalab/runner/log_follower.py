@@ -1,7 +1,5 @@
 """Reports the log file of an application that something else has started, such as an IDE."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Finds the processes that belong to one start of a command, and tells its daemons apart."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Names a run before any of its processes has connected."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Sequence

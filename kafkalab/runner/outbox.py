@@ -1,7 +1,5 @@
 """Holds the lines and exceptions that wait for the next report, and decides what is left out of a flood."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Hashable, Iterable
 from typing import Final

@@ -1,7 +1,5 @@
 """One start of a command: its processes, and how they end."""
 
-from __future__ import annotations
-
 import secrets
 import signal
 import sys

@@ -1,7 +1,5 @@
 """Reads lines and exceptions from the buffers of a program's streams, with a bounded share of the CPU."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

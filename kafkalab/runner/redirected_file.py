@@ -3,8 +3,6 @@
 A pipe in between would hide a full disk from the program, and Node.js drops what it has not yet written to a pipe when it exits.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

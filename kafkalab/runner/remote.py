@@ -3,8 +3,6 @@
 The control API's own serialization imports most of KafkaLab, which would delay each program's start. It is used only for the summary.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 from collections.abc import Mapping, Sequence

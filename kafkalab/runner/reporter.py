@@ -1,7 +1,5 @@
 """Sends a run's reports to the cluster from a thread, so that a slow cluster holds up nothing else."""
 
-from __future__ import annotations
-
 import logging
 import secrets
 import threading

@@ -3,8 +3,6 @@
 A resumed supervisor finds both its own SIGTERM and the exit of its child, and may handle the exit first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Decides how a program's stdout and stderr can be read without changing how the program behaves."""
 
-from __future__ import annotations
-
 import os
 import stat
 import sys

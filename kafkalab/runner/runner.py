@@ -1,7 +1,5 @@
 """Runs one command, reports it to a cluster, and follows the cluster's requests."""
 
-from __future__ import annotations
-
 import os
 import queue
 import threading

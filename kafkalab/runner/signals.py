@@ -1,7 +1,5 @@
 """Passes the signals that a ``kafkalab`` command receives on to its program."""
 
-from __future__ import annotations
-
 import signal
 import sys
 import time

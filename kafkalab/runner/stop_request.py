@@ -1,7 +1,5 @@
 """Asks processes to shut down: with SIGTERM, or with Ctrl+C on Windows."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Connects a command to the channels and files through which its output is read."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping, Sequence
 from typing import Final, Protocol

@@ -2,8 +2,6 @@
 uses a subset of these topics, and each topic has its own clients.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from random import Random

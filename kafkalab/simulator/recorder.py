@@ -2,8 +2,6 @@
 because it draws no random numbers.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Runs one simulation from a seed: starts a cluster and its clients, injects faults, and performs the final checks."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field

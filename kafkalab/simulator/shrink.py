@@ -1,7 +1,5 @@
 """Finds the smallest set of faults that still reproduces a simulation failure."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final
 

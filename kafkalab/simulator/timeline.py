@@ -6,8 +6,6 @@ Each event has two timestamps: ``at_ms`` comes from the node's wall clock, and `
 start of the run.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 import uuid

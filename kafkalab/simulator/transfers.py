@@ -1,7 +1,5 @@
 """The transactional workload of a simulation run. Producers write to one topic, and their records are copied to a second topic."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from random import Random
 from typing import Final

@@ -1,7 +1,5 @@
 """A cluster that runs for the duration of one command. The cluster is cleaned up even if this process is killed."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping, Sequence
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Defaults for the test clusters started by pytest and ``kafkalab exec``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The environment variables that tell an application under test where its cluster is."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING

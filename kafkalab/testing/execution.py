@@ -1,7 +1,5 @@
 """Implements ``kafkalab exec``, which runs a command against a dedicated cluster."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Saves a recording when a test fails."""
 
-from __future__ import annotations
-
 import re
 import tempfile
 import zlib

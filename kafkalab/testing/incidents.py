@@ -1,7 +1,5 @@
 """Words an application's crash or hang as one entry, with the cause first."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Shows a test's cluster in the desktop app, for ``kafkalab exec --open`` and ``pytest --kafkalab-open``."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile

@@ -3,8 +3,6 @@
 pytest imports this module for every project in the Python environment, so the engine is imported only when a fixture is used.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 """A per-process pool of test clusters, keyed by their options."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Mapping
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Describes the cluster state in pytest's report for a failed test."""
 
-from __future__ import annotations
-
 import os
 import textwrap
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """A test cluster that can be reset to its initial state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """``kafka-acls.sh``: manages ACLs. Kafka prints them in a JVM-dependent order; here they are sorted."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import groupby, product
 from typing import TYPE_CHECKING, Final, NamedTuple

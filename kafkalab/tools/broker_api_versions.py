@@ -1,7 +1,5 @@
 """``kafka-broker-api-versions.sh``: lists the API versions that each broker supports."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, Final
 
 from kio.schema.index import api_key_map, schema_name_map

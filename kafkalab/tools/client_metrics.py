@@ -1,7 +1,5 @@
 """``kafka-client-metrics.sh``: manages the subscriptions that control which metrics clients push and at what interval (KIP-714)."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

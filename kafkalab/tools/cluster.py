@@ -1,7 +1,5 @@
 """``kafka-cluster.sh``: shows the cluster id, node endpoints and API versions, and unregisters nodes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.client.errors import Unsupported, check

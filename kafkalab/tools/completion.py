@@ -5,8 +5,6 @@ environment variable. Each output line contains a candidate, a tab and a descrip
 names.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Helpers shared by several tools to describe and alter the configs of topics, brokers, loggers, groups and metrics subscriptions."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from enum import IntEnum
 from typing import TYPE_CHECKING, Any, Final

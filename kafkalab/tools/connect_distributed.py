@@ -1,7 +1,5 @@
 """``connect-distributed.sh``: runs the real Apache Kafka Connect worker."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import Final

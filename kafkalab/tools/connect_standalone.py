@@ -1,7 +1,5 @@
 """``connect-standalone.sh``: runs the real Apache Kafka Connect worker with the connectors defined in the given files."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.tools.connect_distributed import worker_command

@@ -1,7 +1,5 @@
 """``kafka-console-share-consumer.sh``: consumes, prints and acknowledges records as a member of a share group."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Iterator

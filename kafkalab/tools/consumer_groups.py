@@ -1,7 +1,5 @@
 """kafka-consumer-groups.sh: manages consumer groups that use the classic or the consumer protocol."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Final
 

@@ -1,7 +1,5 @@
 """``kafka-consumer-perf-test.sh``: measures the throughput of a single consumer."""
 
-from __future__ import annotations
-
 import random
 import re
 import sys

@@ -1,7 +1,5 @@
 """``kafka-delegation-tokens.sh``: manages delegation tokens, which are short-lived credentials for a principal (KIP-48, KIP-373)."""
 
-from __future__ import annotations
-
 import base64
 import sys
 import time

@@ -1,7 +1,5 @@
 """kafka-delete-records.sh: advances log start offsets."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.client.client import KafkaClient

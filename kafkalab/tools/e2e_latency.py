@@ -1,7 +1,5 @@
 """``kafka-e2e-latency.sh``: measures produce-to-consume latency, one record at a time."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections import Counter

@@ -1,7 +1,5 @@
 """Parses feature levels, and implements the two feature subcommands that need no cluster."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.features import FEATURE_ORDER, METADATA_VERSION_FEATURE, SUPPORTED_FEATURES, default_level, unmet_dependency

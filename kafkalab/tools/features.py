@@ -1,7 +1,5 @@
 """``kafka-features.sh``: describes and updates a cluster's feature levels (KIP-584, KIP-1022)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """kafka-get-offsets.sh: prints each partition's earliest offset, latest offset, or offset at a given timestamp."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """kafka-groups.sh: lists groups of all types."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.client.group_descriptions import CONSUMER_PROTOCOLS, list_groups

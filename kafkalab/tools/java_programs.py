@@ -1,7 +1,5 @@
 """Runs an Apache Kafka Java class in the foreground, as Kafka's scripts do. Prompts for confirmation before downloading anything."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Callable, Sequence

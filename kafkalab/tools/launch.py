@@ -1,7 +1,5 @@
 """Parses a tool's command line, runs the tool and determines its exit status."""
 
-from __future__ import annotations
-
 import errno
 import gc
 import os

@@ -2,8 +2,6 @@
 first argument.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 import sys

@@ -1,7 +1,5 @@
 """kafka-leader-election.sh: triggers preferred or unclean leader elections."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final

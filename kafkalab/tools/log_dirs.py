@@ -1,7 +1,5 @@
 """kafka-log-dirs.sh: lists the replicas in each log directory and their sizes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Mapping
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """kafka-metadata-quorum.sh: describes the KRaft quorum, and adds and removes voters (KIP-853)."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

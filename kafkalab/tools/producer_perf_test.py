@@ -1,7 +1,5 @@
 """``kafka-producer-perf-test.sh``: measures the throughput and latency of a single producer."""
 
-from __future__ import annotations
-
 import itertools
 import random
 import sys

@@ -1,7 +1,5 @@
 """``kafka-run-class.sh``: runs a tool by the name of its Java class."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

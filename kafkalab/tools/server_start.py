@@ -2,8 +2,6 @@
 when a node is actually started.
 """
 
-from __future__ import annotations
-
 import logging
 import sys
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """``kafka-server-stop.sh``: stops the nodes started by ``kafka-server-start.sh`` and waits for them to exit."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Sequence

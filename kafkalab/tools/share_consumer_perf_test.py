@@ -1,7 +1,5 @@
 """``kafka-share-consumer-perf-test.sh``: measures the throughput of a share group."""
 
-from __future__ import annotations
-
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack

@@ -2,8 +2,6 @@
 partition.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.client.group_descriptions import partitions_in

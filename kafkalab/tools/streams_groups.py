@@ -1,7 +1,5 @@
 """kafka-streams-groups.sh: manages the groups of Kafka Streams applications that use group.protocol=streams (KIP-1071)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING, Any, Final
 

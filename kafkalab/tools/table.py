@@ -1,7 +1,5 @@
 """The names of all tools. A tool's module is imported only when the tool is used."""
 
-from __future__ import annotations
-
 import importlib
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """kafka-transactions.sh: inspects transactions and producers, and finds and aborts hanging transactions (KIP-664)."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

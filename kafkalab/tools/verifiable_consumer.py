@@ -1,7 +1,5 @@
 """``kafka-verifiable-consumer.sh``: consumes as a group member, and reports assignments, records and commits."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import closing
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """``kafka-verifiable-producer.sh``: produces consecutive numbers, and reports whether each record was acknowledged."""
 
-from __future__ import annotations
-
 import time
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """``kafka-verifiable-share-consumer.sh``: consumes as a share group member, and reports records and acknowledgements."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """``zookeeper-server-start.sh``: runs a single ZooKeeper server using the ``dataDir`` from its properties file."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.config import ConfigError

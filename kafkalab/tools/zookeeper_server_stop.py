@@ -1,7 +1,5 @@
 """``zookeeper-server-stop.sh``: stops the servers started by ``zookeeper-server-start.sh`` and waits for them to exit."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER

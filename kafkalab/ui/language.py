@@ -4,8 +4,6 @@ The catalogs are Qt Linguist files, ``resources/translations/<area>_<language>.t
 that could be out of date. Text is in English until :func:`use_language` is called.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Callable, Iterable, Mapping

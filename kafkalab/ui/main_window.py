@@ -1,7 +1,5 @@
 """The main window. It connects the top bar, the central pane and the docks to the cluster model, the selection and the actions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial

@@ -4,8 +4,6 @@
 never treated as a glossary term.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache

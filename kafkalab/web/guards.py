@@ -1,7 +1,5 @@
 """Checks requests to protect a local HTTP server against malicious web pages, other users and oversized input."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import hmac

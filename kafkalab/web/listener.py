@@ -3,8 +3,6 @@
 Importing the HTTP libraries takes about 0.1 s. Deferring the import avoids that cost if the server is never used.
 """
 
-from __future__ import annotations
-
 import errno
 import logging
 import selectors

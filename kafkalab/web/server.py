@@ -3,8 +3,6 @@
 The server limits the number of connections, does not poll while idle, and leaves the logging configuration unchanged.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

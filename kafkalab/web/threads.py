@@ -1,7 +1,5 @@
 """Runs blocking calls for request handlers."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Callable

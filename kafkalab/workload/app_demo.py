@@ -1,7 +1,5 @@
 """The demo traffic behind the app's first screen: fewer consumers, a topic whose segments roll and expire within minutes, and a reset."""
 
-from __future__ import annotations
-
 import math
 import sys
 import threading

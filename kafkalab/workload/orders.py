@@ -1,7 +1,5 @@
 """Text commands for writing records and controlling built-in clients. They provide the same operations as the UI's dialogs and buttons."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Generator, Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@ A topic's name does not prove that the demo created it, because the user may pic
 is therefore tracked by topic id. Groups have no such unique id, so a group is reused only if no other client appears to use it.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Collection, Mapping
 from contextlib import suppress

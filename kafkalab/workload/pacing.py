@@ -1,7 +1,5 @@
 """Paces records at a steady rate, without catching up after long pauses."""
 
-from __future__ import annotations
-
 from math import ceil
 from typing import Final
 

@@ -4,8 +4,6 @@ The demo clients run in the cluster process, because they execute Python callbac
 would slow down rendering.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """The steps of *Reset demo* that change the cluster. None of them touches the user's topics, groups or rules."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from contextlib import suppress
 from typing import TYPE_CHECKING

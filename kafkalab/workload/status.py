@@ -1,7 +1,5 @@
 """The status of the demo traffic. It is defined in a separate module so that the UI does not have to load the client library."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

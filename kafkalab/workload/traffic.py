@@ -4,8 +4,6 @@ Calls that start, stop or reconfigure the workload return without waiting for th
 counters and ``last_error``.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

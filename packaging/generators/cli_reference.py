@@ -1,7 +1,5 @@
 """Writes the manual's CLI reference from the CLI's help texts: ``python packaging/generators/cli_reference.py``."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from itertools import chain

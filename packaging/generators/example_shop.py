@@ -1,7 +1,5 @@
 """A small project for the manual's pictures: services that pass orders on, one of which hangs at a malformed record."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ shorten it again afterward.
 A file that a command names is the first code block in its language after that name, on the same page or on a page that it links to.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

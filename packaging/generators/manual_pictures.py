@@ -4,8 +4,6 @@ The real app runs on Qt's offscreen platform, against a new cluster with demo tr
 screenshot to indexed color, which greatly reduces the file size. Ports 9092 to 9094 must be free.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -1,7 +1,5 @@
 """Generates ``kafkalab/engine/protocol/messages.pyi`` from the schemas: ``python packaging/generators/message_types.py``."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Each compiled jar is checked in because users may have a Java runtime without a 
 test can detect when the jar is out of date.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import subprocess

@@ -3,8 +3,6 @@
 python packaging/generators/pin_jars.py 4.3.1
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Searches the puzzles, and writes ``resources/puzzles``: ``python packaging/generators/puzzle_solutions.py [ID ...]``."""
 
-from __future__ import annotations
-
 import argparse
 import time
 

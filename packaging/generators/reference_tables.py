@@ -3,8 +3,6 @@
 Each table is found by its header row, and the rest of its page is left alone.
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Callable, Iterator, Mapping

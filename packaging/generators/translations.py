@@ -10,8 +10,6 @@ Each catalog has one context for every source file that it covers. Qt's lupdate 
 the strings in command definitions.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import hashlib

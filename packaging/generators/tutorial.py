@@ -1,7 +1,5 @@
 """Runs the commands in the manual's tutorial exactly as written."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -5,8 +5,6 @@ search path. The two distributions therefore share no module files. If both are 
 either can be removed or updated without breaking the other.
 """
 
-from __future__ import annotations
-
 import runpy
 import tomllib
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A minimal Debian system in a directory, for trying the Linux packages. Using it requires root."""
 
-from __future__ import annotations
-
 import shutil
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Builds the Linux bundle as a Debian package, and as an archive that requires only glibc."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import struct

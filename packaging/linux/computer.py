@@ -1,7 +1,5 @@
 """The minimal Debian system as the journey's computer. Root installs the Debian package, and an ordinary user works with it."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

@@ -3,8 +3,6 @@
 That build uses profile-guided and link-time optimization (PGO and LTO).
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

@@ -3,8 +3,6 @@
 The script does nothing if none is missing. Without apt-get, it lists what to install.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -4,8 +4,6 @@
 failure. ``--journey`` runs only the steps in ``journey.py``, with the Debian package.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

@@ -5,8 +5,6 @@ Every arm64 binary already has an ad hoc signature from its linker. If ``codesig
 application as a whole is also signed. ``KAFKALAB_SIGNING_IDENTITY`` sets the identity for ``codesign``.
 """
 
-from __future__ import annotations
-
 import os
 import plistlib
 import shutil

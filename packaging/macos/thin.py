@@ -3,8 +3,6 @@
 Each slice has its own signature, with hashes relative to the start of the slice. The signature therefore remains valid after extraction.
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 from collections.abc import Iterator

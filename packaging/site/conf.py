@@ -1,7 +1,5 @@
 """Sphinx configuration for ``make docs``. The pages stay plain Markdown, because the app displays the same files."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Builds the Windows bundle, installer and portable archive. With mingw and NSIS, this also works on Linux."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """Wine as the journey's computer."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Sets up Windows' Python in the Wine prefix as a developer would: with all packages of the tests, and KafkaLab from the checkout."""
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 import sys

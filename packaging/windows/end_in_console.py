@@ -3,8 +3,6 @@
 Usage, on Windows or under Wine: ``python end_in_console.py ctrl-c|close PROGRAM ARGUMENT…``
 """
 
-from __future__ import annotations
-
 import ctypes
 import subprocess
 import sys

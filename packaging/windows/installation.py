@@ -1,7 +1,5 @@
 """Installs, updates and removes the Windows build under Wine."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

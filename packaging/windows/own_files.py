@@ -1,7 +1,5 @@
 """Writes the file lists that ``setup.nsi`` uses to distinguish KafkaLab's files from the user's during install and uninstall."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 from typing import Final

@@ -3,8 +3,6 @@
 Run this script with ``make windows-tests``. ``wine_failures.py`` lists the tests that fail because of Wine.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Reads and writes the user's PATH in Wine's registry, independently of the installer's own code."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -5,8 +5,6 @@ Signing is on if ``KAFKALAB_SIGN_STORETYPE`` is set. Each variable in :data:`OPT
 script to sign the uninstaller.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

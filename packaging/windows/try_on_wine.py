@@ -6,8 +6,6 @@ unresponsive package registry causes the script to print a notice and exit succe
 the steps in ``journey.py``.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Checks under Wine that the installer and uninstaller remove only KafkaLab's files. The test installers contain a few small files."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Mapping
 from pathlib import Path

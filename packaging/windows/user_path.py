@@ -3,8 +3,6 @@
 The installer runs this script with the bundled Python. The value keeps its type, and all other entries stay exactly as they are.
 """
 
-from __future__ import annotations
-
 import ntpath
 import os
 import re

@@ -3,8 +3,6 @@
 Wine 8 is missing some Windows 10 features, so stubs for them are added to the prefix. The stubs are not part of any installer.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -3,8 +3,6 @@
 Only ``make windows-tests`` loads it, so these tests must pass on Windows. Under Wine they still run, and it is an error if one passes.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 import pytest

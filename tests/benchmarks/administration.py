@@ -3,8 +3,6 @@
 Run ``python -m tests.benchmarks.administration``. The time to open a view for the first time includes importing its modules.
 """
 
-from __future__ import annotations
-
 import tempfile
 import time
 from collections.abc import Callable

@@ -11,8 +11,6 @@ python tests/benchmarks/all_day.py [CHECKOUT] [--seconds SECONDS]
 The delays before the app rests and before the demo pauses are shortened. To compare two checkouts, alternate between them.
 """
 
-from __future__ import annotations
-
 import argparse
 import compileall
 import os

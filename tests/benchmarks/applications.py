@@ -1,7 +1,5 @@
 """Measures what the analysis of applications costs: its CPU time with running services, and its memory while services come and go."""
 
-from __future__ import annotations
-
 import argparse
 import itertools
 import subprocess

@@ -3,8 +3,6 @@
 python -m tests.benchmarks.attached_kafka [SECONDS]
 """
 
-from __future__ import annotations
-
 import asyncio
 import multiprocessing
 import sys

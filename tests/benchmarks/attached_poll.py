@@ -3,8 +3,6 @@
 python -m tests.benchmarks.attached_poll
 """
 
-from __future__ import annotations
-
 import time
 import tracemalloc
 

@@ -5,8 +5,6 @@ python -m tests.benchmarks.attached_window [TOPICS]
 Each topic has four busy partitions, and every fifth has a group. Responses need no decoding, and the groups' statuses are not judged.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 import time

@@ -1,7 +1,5 @@
 """Measures the CPU time of the authorizer and quotas: ``python -m tests.benchmarks.authorization``."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Callable

@@ -4,8 +4,6 @@ Each result is the median of several runs. Another process generates the load (s
 one is under load at a time.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 python -m tests.benchmarks.capture [--gigabytes 10]
 """
 
-from __future__ import annotations
-
 import argparse
 import statistics
 import time

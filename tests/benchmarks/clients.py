@@ -3,8 +3,6 @@
 python -m tests.benchmarks.clients
 """
 
-from __future__ import annotations
-
 import tempfile
 import time
 import timeit

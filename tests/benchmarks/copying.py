@@ -4,8 +4,6 @@ exit.
 Run ``python -m tests.benchmarks.copying [RECORDS] [RUNS]``. The copy's time includes verification, which kcat does not do.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import statistics

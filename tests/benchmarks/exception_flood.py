@@ -3,8 +3,6 @@
 Without a command, it runs a Java program that throws and prints as fast as it can. This needs a JDK.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

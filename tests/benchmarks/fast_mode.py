@@ -3,8 +3,6 @@
 python -m tests.benchmarks.fast_mode [--runs 3] [--default-clients] [--only NAME ...]
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Measures the pytest fixture's overhead between tests: ``python -m tests.benchmarks.fixture``."""
 
-from __future__ import annotations
-
 import statistics
 import time
 from collections.abc import Callable

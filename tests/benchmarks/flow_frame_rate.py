@@ -4,8 +4,6 @@ QT_QPA_PLATFORM=xcb python -m tests.benchmarks.flow_frame_rate demo      the rea
 QT_QPA_PLATFORM=xcb python -m tests.benchmarks.flow_frame_rate project   400 topics and 100 applications, from synthetic telemetry
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 import time

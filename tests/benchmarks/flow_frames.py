@@ -4,8 +4,6 @@ project.
 python -m tests.benchmarks.flow_frames
 """
 
-from __future__ import annotations
-
 import os
 import tempfile
 import time

@@ -3,8 +3,6 @@
 Part of bench.py (``--only coordinators``). The benchmark uses only the wire protocol, so Apache Kafka is measured in the same way.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Measures the CPU cost of process lookup at ten new connections a second, with a TCP table full of TIME_WAIT entries."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 The programs only sleep, and are left out. The cluster runs in this process, and its share is the rise above its idle CPU usage.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Runs kfake, franz-go's mock broker, as a baseline. It keeps records in memory and does not replicate."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import tempfile

@@ -17,8 +17,6 @@ python load.py commits BOOTSTRAP TOPIC SECONDS RATE GROUPS  offset commits from 
 python load.py first BOOTSTRAP TOPIC REPLICATION            retries until the first record is acknowledged
 """
 
-from __future__ import annotations
-
 import json
 import random
 import sys

@@ -1,7 +1,5 @@
 """Runs the workloads of throughput.py with librdkafka's C clients, which use less CPU than a Python client."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import tempfile

@@ -4,8 +4,6 @@ The whole window gets telemetry on a virtual clock, so no line is left out as it
 start. A step is the CPU time of the window's thread for a quarter of a second of output: the model, all visible views and their painting.
 """
 
-from __future__ import annotations
-
 import os
 import statistics
 import tempfile

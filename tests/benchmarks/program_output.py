@@ -4,8 +4,6 @@ The program writes blocks of 64 kB to the null device as fast as it can, so the 
 the summary must show.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -5,8 +5,6 @@ python tests/benchmarks/project_traffic.py BOOTSTRAP [--idle]
 Each producer writes one record per second, or only one record with ``--idle``. The clients use librdkafka's default timing and client id.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import time

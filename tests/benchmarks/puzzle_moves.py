@@ -3,8 +3,6 @@
 It plays every puzzle's shortest solution in the real app. A move after an undo is the slowest kind, because the game is replayed first.
 """
 
-from __future__ import annotations
-
 import os
 import statistics
 import tempfile

@@ -13,8 +13,6 @@ The engine's share includes the demo clients, which run in its process. The proj
 counts the libraries that both processes use twice.
 """
 
-from __future__ import annotations
-
 import argparse
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 python -m tests.benchmarks.recording [--only idle|load|memory]
 """
 
-from __future__ import annotations
-
 import argparse
 import statistics
 import tempfile

@@ -1,7 +1,5 @@
 """Measures record search, loading of the first page, and scrolling in the real UI: ``python -m tests.benchmarks.records [--load]``."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import random

@@ -1,7 +1,5 @@
 """Compares throughput through a Compose relay with direct throughput: ``python -m tests.benchmarks.relay``. Needs network namespaces."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile

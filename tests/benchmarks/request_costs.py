@@ -6,8 +6,6 @@ Each command starts a cluster, for example "/path/to/.venv/bin/python -m kafkala
 clusters, so that noise affects them equally. Results are medians. Linux only, because the counters come from /proc.
 """
 
-from __future__ import annotations
-
 import argparse
 import io
 import json

@@ -3,8 +3,6 @@
 python -m tests.benchmarks.requests_view
 """
 
-from __future__ import annotations
-
 import statistics
 import tempfile
 import time

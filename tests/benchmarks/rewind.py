@@ -6,8 +6,6 @@ The app records a real cluster for SECONDS (default 20), while a client writes t
 halfway through. On a busy machine only the CPU times are meaningful.
 """
 
-from __future__ import annotations
-
 import statistics
 import sys
 import time

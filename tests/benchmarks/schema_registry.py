@@ -3,8 +3,6 @@
 Results are the server's CPU time, which is less sensitive to other processes than elapsed time.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -2,8 +2,6 @@
 tests.benchmarks.secured_listeners``.
 """
 
-from __future__ import annotations
-
 import tempfile
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress

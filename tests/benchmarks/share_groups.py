@@ -6,8 +6,6 @@ Both clusters stay up, and runs alternate between them. In each run a new group 
 consumers, which accept every record. All delivery settings are Kafka's defaults. Time is measured from the first record to the last.
 """
 
-from __future__ import annotations
-
 import argparse
 import tempfile
 import time

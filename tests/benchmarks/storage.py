@@ -3,8 +3,6 @@
 Part of bench.py (``--only storage``), which supplies the clusters and the table.
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -6,8 +6,6 @@ Each cluster has one node. Runs alternate between the clusters after one warm-up
 includes creating the internal topics, and Kafka's initial delay of 3 s.
 """
 
-from __future__ import annotations
-
 import argparse
 import subprocess
 import tempfile

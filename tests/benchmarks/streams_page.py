@@ -4,8 +4,6 @@ group until its topology graph appears.
 python -m tests.benchmarks.streams_page [--no-java]
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import tempfile

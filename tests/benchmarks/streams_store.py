@@ -3,8 +3,6 @@
 A pause is the CPU time of the window's thread between two turns of its event loop.
 """
 
-from __future__ import annotations
-
 import os
 import tempfile
 import time

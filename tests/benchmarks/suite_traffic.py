@@ -6,8 +6,6 @@ Each test writes to its own topic and to one that all tests share, reads its rec
 ``tests/support/memory/virtual_suite.py`` runs the same suite on a virtual clock.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import time

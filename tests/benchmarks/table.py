@@ -1,7 +1,5 @@
 """The ``make bench`` results table for KafkaLab, Apache Kafka and kfake. It uses the same names as the manual."""
 
-from __future__ import annotations
-
 import statistics
 import sys
 from dataclasses import dataclass, field

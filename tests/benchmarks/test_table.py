@@ -1,7 +1,5 @@
 """Tests for the medians and ratios in the benchmark table."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.benchmarks.table import Figure, Table

@@ -1,7 +1,5 @@
 """Measures produce and consume throughput, alternating between clusters. Part of bench.py (``--only throughput``)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

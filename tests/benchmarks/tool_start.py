@@ -3,8 +3,6 @@
 With ``--kafka``, Apache Kafka's tools run the same command lines against the same cluster.
 """
 
-from __future__ import annotations
-
 import os
 import statistics
 import subprocess

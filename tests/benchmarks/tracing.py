@@ -6,8 +6,6 @@ The nodes run in their own processes, and the search runs as it does in the app'
 space per million records.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

@@ -9,8 +9,6 @@ have gained.
 The exit status is 1 if the total exceeds 500 MB after 24 hours, or grows by more than 1 MB an hour after that.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import multiprocessing

@@ -7,8 +7,6 @@ To measure another checkout, run this file from that checkout's root directory, 
 PYTHONPATH=. python PATH/TO/waits.py RECORDING
 """
 
-from __future__ import annotations
-
 import argparse
 import time
 from functools import partial

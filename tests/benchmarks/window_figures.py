@@ -9,8 +9,6 @@ A view's frames are the ticks of a 60 Hz timer that the Qt thread handles while 
 CPU times are meaningful.
 """
 
-from __future__ import annotations
-
 import os
 import statistics
 import subprocess

@@ -12,8 +12,6 @@ same thread, and the status bar's metric, which counts only drawing. A hyperviso
 frames without steal time are also reported separately.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -3,8 +3,6 @@
 ``python -m tests.benchmarks.writing [RECORDS]``
 """
 
-from __future__ import annotations
-
 import statistics
 import sys
 import tempfile

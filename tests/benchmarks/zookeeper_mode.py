@@ -6,8 +6,6 @@ Each result is the median of several runs, alternating between the two sides. Da
 ensembles sync it before they acknowledge.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import selectors

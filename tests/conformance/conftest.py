@@ -1,7 +1,5 @@
 """Cluster fixtures for third-party clients. Tests that kill nodes use short sessions to reduce waiting."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Runs commands against the engine that ``docker`` reaches. Names and ports are the tests' own, so other containers are left alone."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import socket

@@ -5,8 +5,6 @@ Run ``python -m tests.mutation --seed 1 --count 200``. It needs Cosmic Ray, and 
 
 # ruff: noqa: T201
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Mapping, Sequence

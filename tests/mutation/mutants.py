@@ -1,7 +1,5 @@
 """Draws a seeded sample of small changes to a package's functions, using Cosmic Ray's mutation operators."""
 
-from __future__ import annotations
-
 import ast
 import hashlib
 import re

@@ -3,8 +3,6 @@
 A mutant replaces the code of the imported functions in that process. No file is changed.
 """
 
-from __future__ import annotations
-
 import ast
 import builtins
 import gc

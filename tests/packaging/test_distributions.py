@@ -1,7 +1,5 @@
 """Tests for installing both distributions into fresh environments. Skipped if no package registry is reachable."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Tests for the container image's scripts, run as ordinary processes on loopback."""
 
-from __future__ import annotations
-
 import json
 import os
 import socket

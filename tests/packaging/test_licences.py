@@ -1,7 +1,5 @@
 """Tests that a bundle includes its components' licence texts, and that the build fails if one is missing."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

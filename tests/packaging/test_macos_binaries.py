@@ -1,7 +1,5 @@
 """Tests for reading the minimum macOS version that a binary declares."""
 
-from __future__ import annotations
-
 import struct
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that the generator of the release table writes a complete table or nothing."""
 
-from __future__ import annotations
-
 import json
 import runpy
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that the Makefile and packaging scripts remove only their own files and leave the user's variables unchanged."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that the Windows installer's edits of PATH change nothing but its own entry."""
 
-from __future__ import annotations
-
 import pytest
 from windows.user_path import LENGTH_MAX, with_entry, without_entry
 

@@ -1,7 +1,5 @@
 """Tests how the signing variables reach jsign."""
 
-from __future__ import annotations
-
 from windows.sign import OPTIONS, options_from
 
 

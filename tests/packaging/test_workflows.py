@@ -1,7 +1,5 @@
 """Tests that the GitHub workflows publish only what has been tested."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml

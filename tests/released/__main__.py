@@ -1,7 +1,5 @@
 """Runs the tests of the public API from the releases in releases.toml. Other options are passed to pytest."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 

@@ -3,8 +3,6 @@
 It runs among the release's own ``tests`` package, so it must not import the current one.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Final

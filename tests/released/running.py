@@ -1,7 +1,5 @@
 """Takes a release's tests from the git history, and runs them against the code in the working tree."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The runs in which something harmless looks like the cause of a crash or a hang."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Lists each change in what the judges say about a service."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

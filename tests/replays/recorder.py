@@ -1,7 +1,5 @@
 """Records the inputs of both judges during a live run: the analysis of the cluster itself, and the polling of an attached cluster."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager

@@ -1,7 +1,5 @@
 """The runs in which a fault is repaired."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Feeds a recorded run to the judges, and collects what they say about each service."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """A recorded run and its file, which is MessagePack compressed with xz."""
 
-from __future__ import annotations
-
 import lzma
 import math
 from collections.abc import Collection, Mapping, Sequence

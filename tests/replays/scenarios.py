@@ -1,7 +1,5 @@
 """The live runs that are recorded, each with its real client libraries."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Compares what a judge said about a service with the truth."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Opens local files in headless Chromium, and operates them through the DevTools protocol on a pipe."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Writes the changelogs and commits of an imitated Streams application. ``test_streams_stores.py`` checks the layouts on the real one."""
 
-from __future__ import annotations
-
 import base64
 import struct
 

@@ -4,8 +4,6 @@ Every worker imports every test module. In a new checkout, workers that do so in
 So every second worker starts from the end, and from the middle on each finds the other's bytecode. The tests still run in the usual order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
 
 import pytest

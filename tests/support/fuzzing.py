@@ -1,7 +1,5 @@
 """Fuzzing helpers: seeded mutations of valid input, and a memory limit for the code that parses the input."""
 
-from __future__ import annotations
-
 import random
 import re
 import sys

@@ -1,7 +1,5 @@
 """The fixtures in ``tests/data/golden``. Apache Kafka wrote them: see ``tests/support/apache/make_golden.py``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Sends HTTP requests with arbitrary headers to servers that a test has started."""
 
-from __future__ import annotations
-
 import json
 from contextlib import closing
 from http.client import HTTPConnection

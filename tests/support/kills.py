@@ -15,8 +15,6 @@ thread fails too, so that no ``finally`` block can clean up::
 The nodes' own work does not count, and they shut down gracefully. The simulator tests their recovery from a crash.
 """
 
-from __future__ import annotations
-
 import itertools
 import os
 import shutil

@@ -5,8 +5,6 @@ socket raises a ResourceWarning wherever the garbage collector happens to run. W
 a socket that another package forgets.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import socket

@@ -1,7 +1,5 @@
 """Lesson fixtures: the manual's example, and a fake cluster whose state the test sets directly."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from pathlib import Path

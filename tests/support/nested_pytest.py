@@ -1,7 +1,5 @@
 """Runs pytest in another process, to test the plugins in this directory."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -4,8 +4,6 @@ Every warning is an error, unless another installed package causes it: the packa
 own thread or finalizer, or drops a socket that it opened. A warning about how we call a package is attributed to our code, and still fails.
 """
 
-from __future__ import annotations
-
 import importlib.metadata
 import inspect
 import re

@@ -5,8 +5,6 @@ pick free ports from the upper one, which is also where a broker's default inter
 Both are below the ephemeral range, so that no outgoing connection takes a port before its server starts.
 """
 
-from __future__ import annotations
-
 import atexit
 import itertools
 import os

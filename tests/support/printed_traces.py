@@ -1,7 +1,5 @@
 """Stack traces in the formats of the supported runtimes and loggers, each with what should be found in it."""
 
-from __future__ import annotations
-
 import json
 from typing import Final, NamedTuple
 

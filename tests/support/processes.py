@@ -1,7 +1,5 @@
 """Helpers for inspecting processes that are not children of the test."""
 
-from __future__ import annotations
-
 import psutil
 
 

@@ -10,6 +10,7 @@ import pkgutil
 import re
 import sys
 import tempfile
+from annotationlib import Format, get_annotations
 from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -48,7 +49,7 @@ def members_of(value: object) -> set[str]:
     members = set()
     for base in value.__mro__ if isinstance(value, type) else ():
         if base.__module__.startswith("kafkalab"):
-            members.update(vars(base), base.__annotations__)
+            members.update(vars(base), get_annotations(base, format=Format.FORWARDREF))
     return {member for member in members if not member.startswith("_")}
 
 

@@ -1,7 +1,5 @@
 """Runs a command as a shell's foreground job on a pseudo-terminal, and observes everything that a user could."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

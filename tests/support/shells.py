@@ -1,7 +1,5 @@
 """Runs a script in a POSIX shell or in PowerShell."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

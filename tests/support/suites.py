@@ -4,8 +4,6 @@ A test without a suite marker belongs to ``make test``. It runs in one thread an
 machine's speed or on optional software. On Linux, it fails if it starts a thread or process, uses the network, or waits in real time.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import socket

@@ -2,8 +2,6 @@
 includes the slowest variants.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

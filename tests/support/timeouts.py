@@ -5,8 +5,6 @@ session to expire calls :func:`expire_session`. If it depends on real time inste
 own timeouts, and ``make integration`` runs it after the other tests, when the machine is quiet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator, Mapping
 from functools import partial
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Polling helpers for conditions in other threads, processes or third-party nodes."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """Markers for tests that cannot pass on Windows."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

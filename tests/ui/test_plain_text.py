@@ -2,8 +2,6 @@
 bypasses the escaping.
 """
 
-from __future__ import annotations
-
 import ast
 import unicodedata
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests that no test has an assertion that cannot fail. Ruff finds only the simplest kinds (B015, F631 and SIM222)."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from pathlib import Path

@@ -4,8 +4,6 @@ ruff checks this only where it knows the receiver's type, so it misses ``(folder
 functions. Pipes are not checked: a child process writes to them in the system's encoding.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that the commands in the README and the manual are valid, and print what the pages show."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that the examples, links and names in the README and the manual are valid."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that the manual's Python and lesson examples do what their pages say. ``test_guides.py`` runs the console blocks."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that every name documented in version 0.1.0 still exists and accepts the same calls."""
 
-from __future__ import annotations
-
 import inspect
 import pkgutil
 from pathlib import Path

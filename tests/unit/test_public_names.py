@@ -1,8 +1,7 @@
 """Tests for the exports of ``kafkalab``, and for a lab's side effects on the calling process."""
 
-from __future__ import annotations
-
 import gc
+import inspect
 import re
 import sys
 from pathlib import Path
@@ -19,6 +18,14 @@ MANUAL = Path(__file__).parents[2] / "resources" / "manual" / "python-api.md"
 def test_each_public_name_is_a_class_that_the_manual_names(name: str) -> None:
     assert getattr(kafkalab, name).__name__ == name.replace("Refused", "Rejected")
     assert f"`{name}`" in MANUAL.read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("name", sorted(set(kafkalab.__all__) - {"__version__"}))
+def test_the_signature_of_each_public_method_can_be_inspected(name: str) -> None:
+    """That evaluates the annotations, which fails for a type that is imported only under ``TYPE_CHECKING``."""
+    for method_name, method in inspect.getmembers(getattr(kafkalab, name), inspect.isfunction):
+        if method_name == "__init__" or not method_name.startswith("_"):
+            assert isinstance(inspect.signature(method), inspect.Signature)
 
 
 @pytest.mark.integration

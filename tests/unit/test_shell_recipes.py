@@ -3,8 +3,6 @@
 Each example runs under ``set -e`` with fake programs, once for every command that can fail.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Remembers when a partition's uncommitted records arrived. Their timestamps are up to the producer, so they cannot tell."""
 
-from __future__ import annotations
-
 import math
 from typing import Final, NamedTuple
 

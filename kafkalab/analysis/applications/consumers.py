@@ -1,7 +1,5 @@
 """Follows each of an application's consumers: which partitions it owns, whether it is there, and what holds it up."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final

@@ -2,8 +2,6 @@
 sample of the requests is captured.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Callable, Sequence

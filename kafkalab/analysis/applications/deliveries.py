@@ -1,7 +1,5 @@
 """Keeps the latest Fetch responses sent to each application, so that the user can inspect a record that a consumer is stuck on."""
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Container, Iterator, Set
 from itertools import islice

@@ -1,7 +1,5 @@
 """Words the three facts about an application's present start: its process, its use of Kafka and its errors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Follows what becomes of the records that an application fails on: it retries them, dead-letters them or commits past them."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Tracks which faults affect which applications, so that an application is not blamed for what was done to it."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Says how well a client is known, and therefore what may be claimed about it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.state import Application, Instance, TrackedClient

@@ -1,7 +1,5 @@
 """Explains a missing output record by the status of the applications that should have led to it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from kafkalab.engine.telemetry.applications import ApplicationSummary

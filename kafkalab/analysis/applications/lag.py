@@ -1,7 +1,5 @@
 """Computes an application's lag: the number of records that it still has to process."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Decides which applications, instances and clients exist, and when they start and end."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from typing import Final
 

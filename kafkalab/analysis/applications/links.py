@@ -1,7 +1,5 @@
 """What ties one occurrence of an exception to a record or a range of records, and the words for it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final, Literal, NamedTuple
 

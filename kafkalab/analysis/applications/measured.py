@@ -1,7 +1,5 @@
 """The parts of the model that clients report about themselves in their metrics. A value that was not reported is None."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ In message templates, use the ``key`` placeholder for field names and header nam
 without record contents. The names need redacting because they come from the records.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Container, Iterator, Sequence

@@ -4,8 +4,6 @@ Libraries commit after each record, after each batch or on a timer, so no fixed 
 offsets. For a topic that the consumer does not commit, a fetch takes the place of a commit.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict, deque
 from collections.abc import Sequence

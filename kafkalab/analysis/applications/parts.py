@@ -4,8 +4,6 @@ Group requests name their group, but Produce requests do not. No producer is the
 copies that are made for one summary, and nothing may change them.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter, deque
 from collections.abc import Collection

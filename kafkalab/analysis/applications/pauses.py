@@ -1,7 +1,5 @@
 """Tracks which applications are suspended, stepping or under a debugger, and says so in their status."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Final

@@ -4,8 +4,6 @@ A handler that is blocked and one that is busy with a long task both do not poll
 only when a poll began, so a consumer that waits inside one long poll has a gap too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

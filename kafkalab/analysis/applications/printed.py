@@ -1,7 +1,5 @@
 """Counts the exceptions that one process has printed, and keeps the positions that they name."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The parts of what is known about one application's reading of one partition. A value that was not measured is None."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Final, NamedTuple

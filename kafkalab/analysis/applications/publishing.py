@@ -1,7 +1,5 @@
 """Keeps the applications' summaries, which are all that the rest of KafkaLab sees of the model."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Measures how long after a broker failure a client gets back to the work that it did on that broker."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Hashable
 from typing import Final

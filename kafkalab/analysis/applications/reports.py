@@ -1,7 +1,5 @@
 """Adds what clients report in their metrics to the model. A client's pushes can move from one broker to another."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

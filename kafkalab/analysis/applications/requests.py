@@ -1,7 +1,5 @@
 """Updates a client's state from its sampled requests."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Mapping
 from typing import Any, Final, Protocol

@@ -4,8 +4,6 @@ A retired reading keeps its numbers, and has no consumer. New requests for it, o
 it back.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.progress import Role

@@ -1,7 +1,5 @@
 """Learns each partition's role from what the application does with it."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Collection, Mapping

@@ -4,8 +4,6 @@ Like the :mod:`~kafkalab.analysis.applications.parts` for groups, they are shall
 partitions.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator
 from dataclasses import replace

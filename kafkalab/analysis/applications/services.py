@@ -3,8 +3,6 @@
 Processes that share a group are always one service. The rest is decided by their runs, and by whether they ran side by side.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence

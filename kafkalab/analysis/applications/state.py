@@ -1,7 +1,5 @@
 """The state that is tracked for an application, its instances and their clients. Every collection has a size limit."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter, deque
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping

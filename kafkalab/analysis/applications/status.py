@@ -1,7 +1,5 @@
 """Decides an application's status, and gives the reason. The status is that of its worst partition or finding."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

@@ -3,8 +3,6 @@
 The status and the finding both put the same :class:`Stoppage` into words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Keeps what one Kafka Streams application has logged and reported about its own processing."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass, field
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds the word with which a command chooses one of a program's jobs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import takewhile

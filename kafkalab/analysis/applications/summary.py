@@ -1,7 +1,5 @@
 """Builds the immutable summary of a tracked application."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Callable, Iterator

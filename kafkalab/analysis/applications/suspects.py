@@ -4,8 +4,6 @@ The brokers know only that the handler is somewhere between the committed and th
 visibly from its neighbors, or is the sole candidate.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from typing import Final

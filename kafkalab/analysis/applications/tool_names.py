@@ -1,7 +1,5 @@
 """Recognizes command-line clients by their names."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

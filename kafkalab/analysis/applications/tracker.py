@@ -1,7 +1,5 @@
 """Feeds the model of client activity, and keeps the applications' summaries up to date."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Decides whether a consumer is falling behind. Lag is compared only right after commits, when it is lowest."""
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from dataclasses import dataclass

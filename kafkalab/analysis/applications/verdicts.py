@@ -1,7 +1,5 @@
 """The rules that judge both local applications and the groups of an attached cluster. A caller with less evidence passes in less."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple, TypeVar
 

@@ -3,8 +3,6 @@
 Elapsed times are rounded coarsely. Otherwise, the summary would keep changing even while the application is idle.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Final, TypeVar
 

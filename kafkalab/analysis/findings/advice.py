@@ -1,7 +1,5 @@
 """Adapts a finding's advice to the client's library and framework."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Counts bursts of client activity. A burst is recognized even if the client library generates a new client id for each client object."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Hashable

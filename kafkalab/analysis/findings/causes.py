@@ -1,7 +1,5 @@
 """Deduplicates the findings from all diagnostic checks, so that each root cause is reported once."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Defines how diagnostic checks identify a client, and how the client is named in findings."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.packing import CapturedConnection

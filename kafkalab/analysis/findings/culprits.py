@@ -4,8 +4,6 @@ A position comes first. An unusual record is chosen only among those that the co
 or a stack sample.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Removes what the diagnostic checks know about topics, groups, members, applications and connections that no longer exist."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Iterable, Iterator
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """The base class for diagnostic checks. It manages the life cycle of the findings that the checks report."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import ClassVar, Final

@@ -1,7 +1,5 @@
 """Periodically runs the diagnostic checks on new data, and collects the problems that they find."""
 
-from __future__ import annotations
-
 import logging
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ The names come from Spring Boot 3.4, Quarkus 3.20, Kafka 4.4, FastStream 0.7 and
 same name or does not let applications change it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Relates findings to instances. A finding is kept by application and client id, which several services can share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Final
 

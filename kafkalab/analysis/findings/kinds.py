@@ -1,7 +1,5 @@
 """The registry of all diagnostic checks. The table in resources/manual/findings.md is generated from it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.findings.diagnoses import (

@@ -1,7 +1,5 @@
 """Tells a diagnostic check when one of the ledger's counts has grown."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.analysis.findings.clients import Client

@@ -1,7 +1,5 @@
 """Recognizes a client's library from its software name, default client id, assignor and API versions, and its framework."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -2,8 +2,6 @@
 They work from the application's activity summary.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.analysis.applications.progress import Role

@@ -1,7 +1,5 @@
 """The hash functions with which client libraries choose the partition for a key."""
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final

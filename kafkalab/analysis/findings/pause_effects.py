@@ -1,7 +1,5 @@
 """Lists the problems that a pause causes in a correct application, so that it is not blamed for them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.pauses import SETTLES_WITHIN_MS

@@ -1,7 +1,5 @@
 """Tracks the partitions to which producers send each key, and collects the keys on which they disagree."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from itertools import product

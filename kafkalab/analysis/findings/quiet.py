@@ -1,7 +1,5 @@
 """Recognizes the empty fetches that would tell most diagnostic checks nothing new. They are most of an idle project's requests."""
 
-from __future__ import annotations
-
 import math
 from typing import Final
 

@@ -1,7 +1,5 @@
 """A size-limited dictionary that holds the state of a diagnostic check."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import Final, TypeVar
 

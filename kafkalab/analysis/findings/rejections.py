@@ -1,7 +1,5 @@
 """Tracks each error that a client receives until the client retries the operation successfully."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ Each client has a sampling limit for each kind of row. A low-volume client stays
 busy client, each analysis pass uses only the newest rows, and older captured data is not even unpacked.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The interface that diagnostic checks use to query the schema registry."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Protocol
 

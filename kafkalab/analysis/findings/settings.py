@@ -4,8 +4,6 @@ The names come from librdkafka 2.16, Confluent.Kafka, kafka-python 3.0, aiokafka
 KafkaJS 2.2. If a library does not have a particular config, the entry either names an equivalent feature or omits that library.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Keeps track of the records that a finding says were skipped. They stay with the finding after it is resolved."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The base class for diagnoses that report where a consumer stopped."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import ClassVar, Final, NamedTuple
 

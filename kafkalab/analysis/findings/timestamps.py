@@ -1,7 +1,5 @@
 """Converts the timestamps in the examiner's inputs to steady time, and those in its results back to wall-clock time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, Final, TypeVar

@@ -1,7 +1,5 @@
 """The view of the cluster and its clients that all diagnoses share."""
 
-from __future__ import annotations
-
 import difflib
 import math
 from collections.abc import Hashable, Iterator, Mapping

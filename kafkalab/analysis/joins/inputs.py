@@ -1,7 +1,5 @@
 """Finds the pairs of topics that a Streams application joins by key."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator

@@ -1,7 +1,5 @@
 """The result of comparing the keys of a join's inputs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, Literal, NamedTuple
 

@@ -4,8 +4,6 @@ Skipping these attempts prevents the search from slowing down as old connections
 late report from a paused or isolated broker may reveal that one of them was a retry.
 """
 
-from __future__ import annotations
-
 import math
 from collections import OrderedDict
 from collections.abc import Sequence

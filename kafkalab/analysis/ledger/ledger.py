@@ -3,8 +3,6 @@
 The ledger processes reports from the brokers. It has no clock, and takes the current time from the reports' timestamps.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, TypeVar

@@ -5,8 +5,6 @@ check whether a leader has a record, look up where the record's epoch ends in th
 that end offset (KIP-101).
 """
 
-from __future__ import annotations
-
 import sys
 from typing import Final
 

@@ -10,8 +10,6 @@ Unmatched fetches are kept, because the coordinator's report may arrive later. T
 the matches are the strongest evidence of :func:`~kafkalab.analysis.fetch_groups.groups_of_fetch`.
 """
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Detects a producer that uses several connections at once to write to one partition. With acks=0, nothing keeps such writes in order."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.ledger.totals import Writer

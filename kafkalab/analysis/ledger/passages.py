@@ -1,7 +1,5 @@
 """Answers who wrote a record and who has received it, and keeps the times of a partition's recent fetches and commits."""
 
-from __future__ import annotations
-
 import sys
 from array import array
 from bisect import bisect_left

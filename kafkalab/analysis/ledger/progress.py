@@ -1,7 +1,5 @@
 """Tracks which records of a partition were delivered to a group."""
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence

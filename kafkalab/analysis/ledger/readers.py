@@ -1,7 +1,5 @@
 """Keeps the ledger's counts for the consumer groups that read a partition."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from typing import Final

@@ -4,8 +4,6 @@ A batch with a permanent error always counts as rejected. After a retriable erro
 batch or gave up. Such a batch counts as rejected until the producer's next successful write to the partition.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.ledger_reports import Rejection

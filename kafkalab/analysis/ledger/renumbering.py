@@ -5,8 +5,6 @@ Brokers report only the headers of idempotent batches, so batches are compared b
 that change can be cancelled out because CRCs are linear.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Collection, Hashable, Mapping
 from typing import NamedTuple

@@ -6,8 +6,6 @@ drop the failed batch, if its new leader has already answered another part of th
 inconclusive, nothing is counted and the number of duplicates becomes a lower bound.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from enum import Enum, auto

@@ -16,8 +16,6 @@ that have been set aside as inactive (see :mod:`~kafkalab.analysis.ledger.dorman
 cases above can apply.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple

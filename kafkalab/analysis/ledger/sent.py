@@ -1,7 +1,5 @@
 """Defines how the ledger represents a produce attempt. Also limits the rate at which the ledger decodes records."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Hashable
 from typing import Final

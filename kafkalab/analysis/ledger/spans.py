@@ -1,7 +1,5 @@
 """A set of offsets whose memory use stays bounded as offsets are added."""
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The result types of ``Lab.ledger``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from itertools import groupby

@@ -1,7 +1,5 @@
 """The ledger's record counts for one topic. Each partition updates the totals incrementally, so they never have to be recomputed."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from functools import lru_cache
 from itertools import groupby

@@ -3,8 +3,6 @@
 A retried record may have been written several times. How it is counted depends on which of those writes are in the leader's log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

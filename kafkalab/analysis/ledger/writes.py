@@ -1,7 +1,5 @@
 """Tracks the acknowledged writes to one partition, and what later happened to those records."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Reads the stack traces of the JVM, .NET and Node.js, which have a heading and then frames that start with ``at``."""
 
-from __future__ import annotations
-
 import re
 from abc import abstractmethod
 from collections.abc import Sequence

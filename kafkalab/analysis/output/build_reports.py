@@ -1,7 +1,5 @@
 """Recognizes what build tools print after a program has ended. Gradle's report is long enough to push its last lines out of view."""
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 from typing import Final

@@ -1,7 +1,5 @@
 """Reads the records that Spring's error handlers say they have discarded."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Finds the exceptions in a stream of a program's output."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.output.log_lines import split_source

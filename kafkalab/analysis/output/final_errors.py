@@ -1,7 +1,5 @@
 """Finds the error with which a program has ended, if it printed no stack trace: a compiler's message, or a last log line."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import takewhile

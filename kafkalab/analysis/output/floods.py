@@ -3,8 +3,6 @@
 A flood is mostly the same stack trace, again and again. Its occurrences are grouped as bytes, and only the latest of each group is parsed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Parses the frames of stack traces, and picks the one that is in the application's own code."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple

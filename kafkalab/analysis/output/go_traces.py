@@ -1,7 +1,5 @@
 """Reads Go's panics and fatal errors, and the stacks that programs log with an error."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds the type and message above the first frame of a JVM, .NET or Node.js stack trace."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Finds what a program has printed after an exception. That shows whether it has outlived the exception."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final

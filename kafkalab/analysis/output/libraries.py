@@ -3,8 +3,6 @@
 Paths are given with forward slashes.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Splits a line of the usual log formats into its time, level, logger and message."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

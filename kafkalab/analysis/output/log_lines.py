@@ -1,7 +1,5 @@
 """Recognizes the parts of log lines that do not depend on the language."""
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import suppress

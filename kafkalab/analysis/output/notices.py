@@ -1,7 +1,5 @@
 """Finds the log lines in which a client library reports a mistake of the application, without a stack trace."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

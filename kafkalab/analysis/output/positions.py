@@ -3,8 +3,6 @@
 A wrong record is much worse than none, so anything ambiguous gives none.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Final

@@ -1,7 +1,5 @@
 """Reads Python's tracebacks, including those of exception groups, loguru and Rich."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final

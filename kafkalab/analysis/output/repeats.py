@@ -1,7 +1,5 @@
 """Finds the warning that a program was still logging again and again when it ended."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Parses the "Skipping record" lines that Kafka Streams logs. They are found in any log format, including JSON."""
 
-from __future__ import annotations
-
 import re
 from typing import Final, NamedTuple
 

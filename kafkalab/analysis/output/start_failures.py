@@ -1,7 +1,5 @@
 """Reads the report that Spring Boot prints instead of a stack trace if it knows why a start has failed."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.output.log_lines import starts_entry

@@ -1,7 +1,5 @@
 """Finds the exception in a log entry that is one line, such as a JSON object."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import deque

@@ -1,7 +1,5 @@
 """Finds the stack traces in the plain lines of one program."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from itertools import islice

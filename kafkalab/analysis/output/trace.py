@@ -1,7 +1,5 @@
 """What the parsers of all languages' stack traces have in common."""
 
-from __future__ import annotations
-
 import re
 from abc import ABC, abstractmethod
 from collections import deque

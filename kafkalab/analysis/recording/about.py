@@ -1,7 +1,5 @@
 """Metadata about a recording and its cluster."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

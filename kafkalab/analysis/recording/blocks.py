@@ -1,7 +1,5 @@
 """A recording consists of compressed blocks, which have the same format in memory and on disk."""
 
-from __future__ import annotations
-
 import struct
 import zlib
 from collections.abc import Iterator

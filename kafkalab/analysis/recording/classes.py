@@ -1,7 +1,5 @@
 """The allowlist of classes that a recording can contain. Names read from a file are never used for imports."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final

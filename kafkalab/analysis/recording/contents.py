@@ -4,8 +4,6 @@ Batch headers are kept, because they contain counts, sizes and sequence numbers.
 does not load them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final

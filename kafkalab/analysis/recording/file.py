@@ -2,8 +2,6 @@
 manual's page on recordings.
 """
 
-from __future__ import annotations
-
 import math
 import re
 import sys

@@ -1,7 +1,5 @@
 """Writes a recording file incrementally while the cluster runs, so that the file is readable even if the process is killed."""
 
-from __future__ import annotations
-
 import shutil
 import uuid
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ A file size limit is not enough. One byte of MessagePack can become an 80-byte o
 nothing. MessagePack libraries limit the length of each container but not the total, so this module scans the MessagePack headers itself.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.recording.blocks import Block, BlockKind

@@ -1,7 +1,5 @@
 """Records a headless cluster's activity. The recording is either written directly to a file or kept in memory to be saved later."""
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

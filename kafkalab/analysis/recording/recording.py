@@ -4,8 +4,6 @@ A snapshot of the full cluster state is stored periodically. Old data is evicted
 decoding, and ensures that the recording always starts with the complete state.
 """
 
-from __future__ import annotations
-
 import copy
 import math
 from bisect import bisect_right

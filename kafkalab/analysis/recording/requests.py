@@ -1,7 +1,5 @@
 """Selects which captured requests to write to a recording, and validates them when they are read back."""
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

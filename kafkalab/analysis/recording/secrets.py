@@ -1,7 +1,5 @@
 """Masks the secrets in a recording's frames. Captured requests and their records are not changed."""
 
-from __future__ import annotations
-
 import os
 from typing import Final
 

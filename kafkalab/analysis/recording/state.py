@@ -1,7 +1,5 @@
 """Builds a snapshot of the cluster state. When the oldest telemetry is dropped from a recording, this snapshot takes its place."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, cast
 

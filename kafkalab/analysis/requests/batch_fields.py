@@ -1,7 +1,5 @@
 """Finds the byte positions of a record batch's fields. The layout is the same in a request and in a segment file."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.field_nodes import FieldNode, local_time

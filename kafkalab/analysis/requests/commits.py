@@ -1,7 +1,5 @@
 """Extracts offset commits and share acknowledgements from captured requests, and works out which of them took effect."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

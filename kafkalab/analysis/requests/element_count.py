@@ -4,8 +4,6 @@ The count protects against corrupt recordings. Bytes that were not captured are 
 recording this padding could be read as an array of millions of empty elements.
 """
 
-from __future__ import annotations
-
 import struct
 
 from kafkalab.engine.protocol.layout import FIXED_SIZE, FieldLayout, Layout

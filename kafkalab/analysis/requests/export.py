@@ -1,7 +1,5 @@
 """Exports captured requests to a file: JSON Lines for scripts, or pcapng for Wireshark."""
 
-from __future__ import annotations
-
 import base64
 import json
 import math

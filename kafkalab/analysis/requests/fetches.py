@@ -1,7 +1,5 @@
 """Uses captured requests to track the offsets that were delivered to consumers."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection
 

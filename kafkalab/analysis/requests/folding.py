@@ -1,7 +1,5 @@
 """Folds each connection's consecutive empty fetches into one row with a count, for display."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

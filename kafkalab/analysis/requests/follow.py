@@ -1,7 +1,5 @@
 """Selects the captured requests that relate to one record, rebalance or transaction."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Collects the evidence about the groups of captured Fetch requests. It comes with the capture, so recordings have it too."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from typing import Final

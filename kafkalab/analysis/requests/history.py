@@ -1,7 +1,5 @@
 """A local, unpacked copy of the cluster's captured requests."""
 
-from __future__ import annotations
-
 import uuid
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """Reads captured message sets (message formats 0 and 1), which may be truncated or corrupt."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from contextlib import suppress

@@ -5,8 +5,6 @@ ZooKeeper server gets port 2181. Checksums are left at zero, because Wireshark d
 omitted, because Wireshark cannot dissect them.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Sequence
 from ipaddress import IPv4Address

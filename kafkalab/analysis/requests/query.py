@@ -7,8 +7,6 @@ Terms are evaluated last if they require decoding the message. Decoding is neede
 first one in a response.
 """
 
-from __future__ import annotations
-
 import operator
 import re
 import uuid

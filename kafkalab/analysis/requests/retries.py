@@ -2,8 +2,6 @@
 twice.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.requests.partitions import partitions_of

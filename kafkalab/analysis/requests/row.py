@@ -2,8 +2,6 @@
 Messages are decoded on access.
 """
 
-from __future__ import annotations
-
 import copy
 import uuid
 from collections.abc import Callable, Mapping

@@ -5,8 +5,6 @@ The fields come from up to three buffers: the segment file, the decompressed rec
 contiguous address space, so a field's byte range also identifies its buffer.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

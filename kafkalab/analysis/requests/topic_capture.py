@@ -1,7 +1,5 @@
 """Extracts one topic's writes, reads and offset commits from the captured requests. Requests are decoded only on demand."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence

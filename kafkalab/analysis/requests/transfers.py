@@ -3,8 +3,6 @@
 Whether a group has finished with the record is decided by :mod:`~kafkalab.analysis.trace.outcome`. All timestamps are wall-clock times.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 

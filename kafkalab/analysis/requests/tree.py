@@ -1,7 +1,5 @@
 """Builds a tree of the fields in a request or response. The tree gives each field's byte range, and explains codes and flags."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress

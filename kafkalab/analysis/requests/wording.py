@@ -1,7 +1,5 @@
 """Summarizes a captured request, its response and its latency breakdown as text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any, Final, Literal

@@ -1,7 +1,5 @@
 """Decides whether a Python variable was set for the work that a statement is doing, or is left over from earlier work."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Chooses the line that explains a stall from two samples of a process. If that is unclear, it chooses none."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

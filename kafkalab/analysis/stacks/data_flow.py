@@ -1,7 +1,5 @@
 """Decides whether a Python statement works on the present record, or on data that was collected from several records."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from enum import Enum, auto

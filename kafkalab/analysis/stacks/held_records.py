@@ -1,7 +1,5 @@
 """Decides which record a Python stack is handling. A wrong record would mislead, so any doubt gives none."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Reads the output of ``jcmd PID Thread.print``, and the virtual threads in the file of ``Thread.dump_to_file``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds the statement that a Python frame is running, and what surrounds it."""
 
-from __future__ import annotations
-
 import ast
 import warnings
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """A frame that the Python hook has reported, together with its statement."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, NamedTuple

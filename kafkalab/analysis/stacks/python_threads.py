@@ -1,7 +1,5 @@
 """Interprets the stack of a Python thread or asyncio task."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

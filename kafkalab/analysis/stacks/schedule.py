@@ -1,7 +1,5 @@
 """Decides which processes are sampled, and when."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Final, NamedTuple

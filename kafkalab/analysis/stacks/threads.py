@@ -1,7 +1,5 @@
 """What one sample says about a thread or task, in terms that apply to every language."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import IntEnum, auto
 from typing import Final, NamedTuple

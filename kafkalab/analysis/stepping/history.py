@@ -1,7 +1,5 @@
 """Keeps an application's latest steps, and files each fact under the step that was delivered before it."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

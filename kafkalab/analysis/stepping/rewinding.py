@@ -1,7 +1,5 @@
 """Plans where an application's groups must resume, so that it can step through the records that its last process received."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

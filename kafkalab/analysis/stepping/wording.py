@@ -1,7 +1,5 @@
 """Words the steps of an application, for the terminal and the app. It states what followed a step, and never what a record caused."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

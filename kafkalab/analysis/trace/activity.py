@@ -1,7 +1,5 @@
 """Adds writers and readers to the records of a trace. It uses the ledger where there is one, and otherwise only the groups' offsets."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple

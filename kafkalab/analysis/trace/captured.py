@@ -3,8 +3,6 @@
 Requests can be missing, so the absence of a fetch is no proof. It takes the gauges to show that a group has not received a record.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 

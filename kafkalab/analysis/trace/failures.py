@@ -1,7 +1,5 @@
 """Marks the readers that sent a record to a retry topic or a dead-letter topic."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin, is_dead_letter_name

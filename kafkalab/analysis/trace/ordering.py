@@ -1,7 +1,5 @@
 """Puts the records of a trace in time order."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Decides whether a group has finished with a record. The trace and Flow both ask here."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from kafkalab.engine.telemetry.share import InFlightLevel

@@ -1,7 +1,5 @@
 """Chooses what to show of each record in a trace. The choice rests on how the records differ and on the form of a value, never on names."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence

@@ -3,8 +3,6 @@
 The coordinator reports each reset with the offset that was in effect before it, whoever made the reset and however the group commits.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

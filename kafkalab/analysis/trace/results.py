@@ -1,7 +1,5 @@
 """The result of a trace. Times are in milliseconds since the epoch, and None if they are unknown."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin

@@ -1,7 +1,5 @@
 """The sentences that describe a trace. They are translatable, and the app and the terminal share them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.drop_reasons import reason_words

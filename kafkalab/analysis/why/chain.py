@@ -1,7 +1,5 @@
 """A causal chain and its steps."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 

@@ -3,8 +3,6 @@
 The meaning of an entry's ``step`` and ``other`` fields depends on the kind of entry. See ``LedgerEntry`` for details.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from math import inf
 from typing import Final

@@ -3,8 +3,6 @@
 The trace starts from the details that the broker recorded with the error; see ``broker/error_numbers.py``.
 """
 
-from __future__ import annotations
-
 from math import inf
 from typing import Final
 

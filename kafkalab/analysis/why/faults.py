@@ -1,7 +1,5 @@
 """Finds the recorded faults that affected a node during a time range."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from math import inf
 from typing import Final

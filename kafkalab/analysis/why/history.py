@@ -1,7 +1,5 @@
 """Stores past events so that their causes can be traced."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 from collections.abc import Callable

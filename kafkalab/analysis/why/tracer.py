@@ -1,7 +1,5 @@
 """Traces events back to their causes and builds a causal chain."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Reconstructs a controller failover in ZooKeeper mode from recorded events."""
 
-from __future__ import annotations
-
 from math import inf
 from typing import Final, NamedTuple
 

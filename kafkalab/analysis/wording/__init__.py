@@ -4,8 +4,6 @@ To support a new event class, add a function and a ``WORDINGS`` entry to a modul
 plain timeline row. To customize that row's icon, severity or link, also add a function that builds the row in ``ui/model/timeline``.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.wording import (

@@ -1,7 +1,5 @@
 """Messages for failed connections and requests."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

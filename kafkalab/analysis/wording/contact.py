@@ -1,7 +1,5 @@
 """Messages about the client connection that KafkaLab uses to monitor an external cluster."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable

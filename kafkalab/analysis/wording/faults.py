@@ -1,7 +1,5 @@
 """Messages for injected network and clock faults."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Messages for group and transaction coordinator events."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

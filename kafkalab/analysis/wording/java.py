@@ -1,7 +1,5 @@
 """Messages for Java process events."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable

@@ -1,7 +1,5 @@
 """Messages for the loss of acknowledged records."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.ledger import RecordsLost

@@ -1,7 +1,5 @@
 """Messages for events that affect a replica's log files."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

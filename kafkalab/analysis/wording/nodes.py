@@ -1,7 +1,5 @@
 """Messages for node, machine and quorum events."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

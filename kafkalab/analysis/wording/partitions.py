@@ -1,7 +1,5 @@
 """Messages for topic and partition events."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Messages for the events that exist only in recordings."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.recorded import CommandExited, CommandGiven, FailureNoted, ScenarioEnded, ScenarioStepped

@@ -1,7 +1,5 @@
 """Messages for the events of the user's programs. They go into the log, so they quote nothing that a program has printed."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

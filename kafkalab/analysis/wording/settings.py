@@ -1,7 +1,5 @@
 """Messages for config and feature level changes."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.features import level_text

@@ -1,7 +1,5 @@
 """Formats the events of an application that is stepping."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.stepping import StepDelivered

@@ -1,7 +1,5 @@
 """Messages for events from a ZooKeeper ensemble and from the brokers that use it."""
 
-from __future__ import annotations
-
 import logging
 from typing import Final
 

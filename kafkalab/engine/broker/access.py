@@ -5,8 +5,6 @@ request. It can also remove just the denied parts and report errors for them in 
 operations. Rules are skipped for super users, and also if the node has no authorizer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from copy import copy
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 """Computes the ACL operations that a client may perform on a topic, a group or the cluster, encoded as a bit field."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.broker.context import RequestContext

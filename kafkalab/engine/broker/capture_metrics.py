@@ -3,8 +3,6 @@
 It is given only to libraries that have the metrics, and are known to behave the same with a subscription.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

@@ -10,8 +10,6 @@ While request capture is on, a client that matches none of the stored subscripti
 :mod:`~kafkalab.engine.broker.capture_metrics`.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections import OrderedDict

@@ -1,7 +1,5 @@
 """Config authorization shared by DescribeConfigs, AlterConfigs and IncrementalAlterConfigs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Only the broker itself can validate changes to its dynamic configs and set its l
 controller. The response merges both sets of results in request order.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 """The types of config resources."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from kafkalab.engine.common.errors import ApiError, Errors

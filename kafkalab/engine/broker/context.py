@@ -1,7 +1,5 @@
 """The request context, which provides the request header, the connection, and methods for sending the response."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Generic, Protocol

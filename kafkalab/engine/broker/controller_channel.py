@@ -1,7 +1,5 @@
 """Sends requests to the active controller, and switches to the new controller after a failover."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from ipaddress import ip_address
 from typing import TYPE_CHECKING, Any, Final, Protocol

@@ -4,8 +4,6 @@ The registration contains the controller's listeners and supported features. Cli
 A feature level can be raised only if all registered controllers support it.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Mapping

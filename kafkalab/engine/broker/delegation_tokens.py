@@ -4,8 +4,6 @@ A broker checks the client's connection and forwards changes to the active contr
 authenticate with them over SCRAM (:mod:`~kafkalab.engine.security.accounts`).
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Callable, Iterable
 from dataclasses import replace

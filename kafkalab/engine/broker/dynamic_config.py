@@ -1,7 +1,5 @@
 """Applies a node's dynamic configs from the metadata (KIP-226)."""
 
-from __future__ import annotations
-
 import logging
 
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, applicable, settings_without_effect, warning_of

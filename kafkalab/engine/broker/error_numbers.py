@@ -3,8 +3,6 @@
 This module only reads state. ``analysis/error_catalog.py`` turns the details into text.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from kafkalab.engine.broker.context import RequestContext

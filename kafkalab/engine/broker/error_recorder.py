@@ -1,7 +1,5 @@
 """Records the errors returned to a client, and their causes, in the connection's error history."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from typing import Any, Final

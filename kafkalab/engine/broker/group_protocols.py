@@ -4,8 +4,6 @@ The ``consumer`` and ``streams`` protocols must be enabled by both a config and 
 feature level.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.context import RequestContext

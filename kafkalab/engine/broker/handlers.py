@@ -11,8 +11,6 @@ Each API has a module in :mod:`~kafkalab.engine.broker.apis` named after it, suc
 :mod:`~kafkalab.engine.protocol.apis` defines each API's supported versions, which listeners serve it, and whether brokers forward it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from importlib import import_module
 from typing import Final

@@ -5,8 +5,6 @@ controller has unfenced it. To leave the cluster, it requests a controlled shutd
 (KIP-500, KIP-841).
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import uuid

@@ -4,8 +4,6 @@ A change applies immediately and is lost when the process exits. Nodes that run 
 on one node applies to all of them.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Final

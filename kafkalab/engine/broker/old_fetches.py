@@ -3,8 +3,6 @@
 The conversion itself is in :mod:`~kafkalab.engine.record.message_sets`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final, cast

@@ -4,8 +4,6 @@ Caching helps because clients may request metadata for thousands of partitions a
 the same for all clients of a listener. Permissions, missing topics and the broker list are evaluated for each request.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Final

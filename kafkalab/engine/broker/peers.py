@@ -1,7 +1,5 @@
 """Detects whether a connection to a client listener comes from another broker."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Final
 

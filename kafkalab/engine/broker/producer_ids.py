@@ -1,7 +1,5 @@
 """Allocates producer ids from blocks that the controller assigns to this broker."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final

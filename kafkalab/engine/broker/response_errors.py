@@ -1,7 +1,5 @@
 """Finds the error codes in any API response by walking the response schema."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable, Mapping
 from functools import cache, partial

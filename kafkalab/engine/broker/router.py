@@ -1,7 +1,5 @@
 """Decodes requests and passes them to their handlers."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from typing import Any, Final

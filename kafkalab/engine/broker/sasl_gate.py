@@ -7,8 +7,6 @@ A SaslHandshake request selects the mechanism. The SASL messages follow in SaslA
 handshake. A client renews an expiring session by re-authenticating (KIP-368).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from math import inf
 from typing import Any, NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """Reports to telemetry how the records in a fetch response are sent to a consumer."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.log.disk.region import REGION_BYTES_MIN, FileRegion

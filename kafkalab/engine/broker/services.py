@@ -1,7 +1,5 @@
 """The node components available to request handlers."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

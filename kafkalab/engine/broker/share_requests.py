@@ -1,7 +1,5 @@
 """Helpers shared by ShareFetch and ShareAcknowledge: member validation, acknowledgements and response building."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial

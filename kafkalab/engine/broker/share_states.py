@@ -3,8 +3,6 @@
 Each partition succeeds or fails separately. The logic is in :mod:`~kafkalab.engine.coordinator.share.shard`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 A gate is a range of open offsets for each partition, not a count, so retries, seeks and failovers need no bookkeeping.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import deque
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@ If creation fails, the client is only told that the topic does not exist yet, so
 failed. The event is repeated only if the reason changes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

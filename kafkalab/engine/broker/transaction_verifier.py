@@ -7,8 +7,6 @@ Requests with the same transactional id are handled one at a time to preserve th
 new checks for that coordinator are collected into a batch.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, NamedTuple

@@ -5,8 +5,6 @@ A node does not know which topics Connect uses. It therefore recognizes Connect 
 client sends or fetches them. It does not know which configs are passwords either, so it redacts the entire value after the prefix.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import suppress

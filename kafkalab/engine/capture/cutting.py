@@ -5,8 +5,6 @@ Each connection has a capture budget, measured in bytes, that refills over time.
 the budget. Once heavy traffic has exhausted it, only the first batch header is captured for each partition.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 

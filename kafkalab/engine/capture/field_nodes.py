@@ -1,7 +1,5 @@
 """The nodes of the field tree shown next to a hex dump. Each node is a field with its byte range."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Sequence

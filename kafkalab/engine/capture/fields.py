@@ -3,8 +3,6 @@
 Field names are the same as in Kafka. Wherever a message contains a topic id, the topic name is added as well.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import Any, Final

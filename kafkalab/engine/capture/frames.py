@@ -1,7 +1,5 @@
 """A captured frame: the bytes of a request or response, excluding truncated and redacted ranges."""
 
-from __future__ import annotations
-
 import mmap
 from typing import Any, Final, NamedTuple, cast
 

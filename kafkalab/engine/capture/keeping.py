@@ -1,7 +1,5 @@
 """Decides which bytes of a request or response are captured."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 

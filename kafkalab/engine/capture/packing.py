@@ -6,8 +6,6 @@ can be sent through a pipe with a single copy. Recordings use the same encoding,
 :class:`CapturedConnection` or :class:`Rare` and must have a default.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator, Sequence
 from functools import cache

@@ -4,8 +4,6 @@ metadata log records.
 If a message type can contain secrets, any bytes that are not described by its schema are also redacted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 

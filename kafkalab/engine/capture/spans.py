@@ -3,8 +3,6 @@
 The codec has already decoded and validated the message, so only lengths are read here.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple

@@ -4,8 +4,6 @@ The field names come from :mod:`kafkalab.engine.faults.subjects`. The search cod
 is too slow to run on every request.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from functools import cache

@@ -1,7 +1,5 @@
 """Captures, decodes and summarizes ZooKeeper messages. This module is imported only when ZooKeeper traffic has been captured."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress

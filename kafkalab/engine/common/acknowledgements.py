@@ -1,7 +1,5 @@
 """The acknowledgement types that a share consumer sends for acquired records (KIP-932)."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 

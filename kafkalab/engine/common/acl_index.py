@@ -1,7 +1,5 @@
 """Indexes ACLs by resource pattern, so that an authorization check reads only the ACLs for the resource being accessed."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Generic, TypeVar

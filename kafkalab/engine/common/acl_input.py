@@ -1,7 +1,5 @@
 """Parses an ACL from user input. It also detects ACLs that Kafka would accept but that could never match a request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from ipaddress import ip_address
 from typing import Final, TypeVar

@@ -1,7 +1,5 @@
 """ACL entries and ACL filters, using the numeric codes from the Kafka protocol (KIP-140, KIP-290)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import IntEnum
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Keeps KafkaLab's own processes from importing packages that the user's environment happens to have."""
 
-from __future__ import annotations
-
 import sys
 
 

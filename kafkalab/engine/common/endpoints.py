@@ -1,7 +1,5 @@
 """Node listeners, with their bind addresses and advertised addresses."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
 from typing import Final, Self

@@ -3,8 +3,6 @@
 The numbers and names match the protocol (https://kafka.apache.org/protocol#protocol_error_codes).
 """
 
-from __future__ import annotations
-
 from enum import IntEnum
 from typing import Self
 

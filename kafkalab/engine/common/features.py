@@ -1,7 +1,5 @@
 """The feature levels that KafkaLab supports (KIP-584, KIP-1022)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final

@@ -1,7 +1,5 @@
 """Collects the results of several callback-based operations."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
 from typing import TypeVar

@@ -1,7 +1,5 @@
 """Wraps help text to the terminal's width. All commands and tools share this layout."""
 
-from __future__ import annotations
-
 import shutil
 import textwrap
 from typing import Final

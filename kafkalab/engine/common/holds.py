@@ -1,7 +1,5 @@
 """The group members and producers whose timeouts a broker postpones, because their process is at a breakpoint. Kafka has no equivalent."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 HOLD_CHECK_MS: Final = 250

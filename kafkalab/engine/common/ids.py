@@ -1,7 +1,5 @@
 """Identifiers: topic partitions and Kafka's 128-bit ids."""
 
-from __future__ import annotations
-
 import base64
 import uuid
 from typing import TYPE_CHECKING, Final, NamedTuple

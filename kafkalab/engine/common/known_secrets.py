@@ -1,7 +1,5 @@
 """Collects the secret values that a program was given, and finds them wherever they are printed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """A list that says whether it was cut off."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TypeVar
 

@@ -1,7 +1,5 @@
 """Where a node keeps the cluster's metadata: in the KRaft quorum, in ZooKeeper, or in both during a migration."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Final
 

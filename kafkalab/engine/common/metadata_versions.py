@@ -3,8 +3,6 @@
 The names match Kafka's ``MetadataVersion``. A name without an ``-IV`` suffix means the highest metadata version in that release.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 

@@ -1,7 +1,5 @@
 """Error messages for features whose dependencies are not included in ``kafkalab-headless``."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 from typing import Final
 

@@ -3,8 +3,6 @@
 Every repetition that can fail is bounded, so the patterns take linear time.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Final, NamedTuple

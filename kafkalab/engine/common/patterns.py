@@ -3,8 +3,6 @@
 RE2 matches in linear time, so no expression can hang the node. Kafka also uses RE2 for consumer group subscriptions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

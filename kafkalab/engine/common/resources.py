@@ -1,7 +1,5 @@
 """Locates the ``resources`` directory. It is next to the package in a source checkout, and inside the package after installation."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

@@ -3,8 +3,6 @@
 The patterns are meant to be used with ``re.IGNORECASE``, with or without ``re.VERBOSE``.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Formats commands that the user can paste into a terminal."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 import sys

@@ -7,8 +7,6 @@ and are not affected.
 Tabs and line breaks pass. Where they would break a table or forge a line, use :func:`~kafkalab.engine.common.texts.one_line`.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import sys

@@ -1,7 +1,5 @@
 """Handles the text encodings that editors, PowerShell and spreadsheets produce."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import json

@@ -1,7 +1,5 @@
 """Helpers that make user-facing strings translatable, and that sanitize external text before it is logged."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 
 

@@ -3,8 +3,6 @@
 A real node uses its event loop's clock. Tests and the simulator use clocks that must be advanced manually.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Protocol
 

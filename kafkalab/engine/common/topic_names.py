@@ -3,8 +3,6 @@
 Some file systems do not accept every valid topic name as a directory name. :class:`FileNames` adds the restrictions for those file systems.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Final

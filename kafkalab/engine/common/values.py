@@ -1,7 +1,5 @@
 """A base class that makes frozen dataclasses faster to define. This shortens startup, which defines many such classes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import fields
 from functools import cache

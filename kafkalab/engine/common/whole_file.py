@@ -1,7 +1,5 @@
 """Writes a user-specified file atomically."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil

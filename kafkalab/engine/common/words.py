@@ -1,7 +1,5 @@
 """Splits text commands and JVM options into arguments, in the same way on every platform."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from typing import Final

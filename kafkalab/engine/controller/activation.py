@@ -5,8 +5,6 @@ some of the levels. Any transaction left open by the previous controller is abor
 controller also finalizes any ongoing migration from ZooKeeper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

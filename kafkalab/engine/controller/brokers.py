@@ -7,8 +7,6 @@ A fenced broker cannot lead partitions and does not appear in Metadata responses
 member left.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors

@@ -6,8 +6,6 @@ after the change. A broker validates changes to its own configs before forwardin
 A broker config is written even if its value is unchanged, because the broker may need to reload a file that the config refers to.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from enum import IntEnum

@@ -7,8 +7,6 @@ When the node loses leadership, all waiting operations fail with NOT_CONTROLLER.
 retriable error, clients must check whether the change took effect.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial

@@ -4,8 +4,6 @@ The changes themselves are computed in :mod:`~kafkalab.engine.controller.partiti
 metadata image: the active brokers, the usable log directories, the minimum ISR size, and whether unclean elections are allowed.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Iterable
 from functools import cache

@@ -3,8 +3,6 @@
 A feature stays disabled until the cluster reaches that version, because older nodes would be unable to read the feature's metadata records.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.features import METADATA_VERSION, METADATA_VERSION_FEATURE

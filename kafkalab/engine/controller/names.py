@@ -1,7 +1,5 @@
 """Validation of topic names."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.topic_names import invalid_topic_name
 

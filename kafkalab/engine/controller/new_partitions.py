@@ -1,7 +1,5 @@
 """Replica placement and partition records, shared by CreateTopics and CreatePartitions."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import Final

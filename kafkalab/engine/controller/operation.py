@@ -1,7 +1,5 @@
 """Queued controller operations. Each operation produces a plan: the metadata records to write, and the response to send."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final, Generic

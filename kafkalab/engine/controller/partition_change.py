@@ -16,8 +16,6 @@ If ``eligible.leader.replicas.version`` is disabled, the last ISR member stays i
 replica known to have every committed record. If the feature is enabled, that replica moves to the ELR and the ISR becomes empty.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from enum import Enum

@@ -1,7 +1,5 @@
 """The periodic tasks of the active controller."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

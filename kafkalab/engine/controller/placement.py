@@ -5,8 +5,6 @@ first replica is always placed on an unfenced broker. The other replicas are pla
 To avoid repeating the same pattern, the broker order is shuffled every N partitions, where N is the number of unfenced brokers.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ batch. Once they are committed and replayed, the response is sent and the next o
 replayed, so uncommitted records have no effect. An operation with no records completes immediately.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence

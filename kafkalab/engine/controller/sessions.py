@@ -5,8 +5,6 @@ elapsed. Otherwise the timer is rescheduled for the remaining time. This keeps h
 ``broker.session.timeout.ms`` after the last heartbeat.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Controller telemetry. For each committed metadata change, this module reports the new state and emits events that explain the cause."""
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections import OrderedDict

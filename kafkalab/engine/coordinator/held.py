@@ -5,8 +5,6 @@ A coordinator's log is compacted, so only the last record for each key survives.
 transaction commits, a buffered record is therefore skipped if a later record or tombstone with the same key has already been committed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -2,8 +2,6 @@
 partitions at once.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Replays a partition's log into a new shard."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterator
 from functools import partial

@@ -4,8 +4,6 @@ Clients never compute this mapping, but all brokers in a cluster must agree on i
 module implements the same hash.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Final
 

@@ -6,8 +6,6 @@ shard's state does not include the records. A command that depends on an uncommi
 request. :class:`~kafkalab.engine.coordinator.writes.PendingWrites` tracks the uncommitted records.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

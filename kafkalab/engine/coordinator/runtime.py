@@ -13,8 +13,6 @@ An operation on a shard is called a command. A command returns records and a cal
 are then processed by :mod:`~kafkalab.engine.coordinator.writes`.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from typing import Final, Generic, Protocol, TypeVar

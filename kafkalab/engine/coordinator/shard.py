@@ -1,7 +1,5 @@
 """Coordinator shards. A shard holds the state for one partition of a coordinator's internal topic, and runs on that partition's leader."""
 
-from __future__ import annotations
-
 from typing import Final, Protocol
 
 from kafkalab.engine.common.holds import Holds

@@ -1,7 +1,5 @@
 """Timers for coordinator shards."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalab.engine.common.time import Clock, Timer

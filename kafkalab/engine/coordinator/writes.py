@@ -7,8 +7,6 @@
 * When this broker loses leadership of the partition, all pending writes fail, and their records will not be replayed.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain

@@ -7,8 +7,6 @@ codes that its producer, consumer and admin client handle explicitly. For admin 
 The lists omit UNSUPPORTED_VERSION and, for inter-node APIs, most partition-level errors. Each list starts with the API's most common error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from typing import Final

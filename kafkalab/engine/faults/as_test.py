@@ -1,7 +1,5 @@
 """Generates the source code of a pytest test from fault rules. The test uses the ``kafkalab`` fixture."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

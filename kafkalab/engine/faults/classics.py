@@ -1,7 +1,5 @@
 """Builds fault rules from presets or from a captured request. The presets cover common faults that every Kafka client encounters."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType

@@ -4,8 +4,6 @@ This module only defines the faults. The storage code checks for them before eac
 (:mod:`kafkalab.engine.log.disk.faulty_storage`), so injected errors are raised from the same places as real errors.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 from collections.abc import Iterable

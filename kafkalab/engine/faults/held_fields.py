@@ -5,8 +5,6 @@ Numbers, booleans and strings can be edited. The keys and values of produced rec
 not listed. Config values are not listed either, because they may be passwords.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial

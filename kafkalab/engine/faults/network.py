@@ -10,8 +10,6 @@ This module only models the faults and their effect on delivery order and timing
 faults to sockets.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Modifies a response before it is encoded. Used to inject errors for individual resources, or to corrupt a batch."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Mapping, Sequence
 from typing import Any, Final

@@ -5,8 +5,6 @@ a request, and the ``RuleBook`` decides which of them fires. If a rule does not 
 the next rule is tried.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Validates fault rules and determines which APIs they apply to. A rule that could never fire is rejected."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any, Final

@@ -5,8 +5,6 @@ Kafka's message definitions use only a few field names for them. It can also rem
 only the rest. Request capture uses the same field names, so capture filters and fault rules match topics and groups identically.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache

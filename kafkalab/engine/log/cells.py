@@ -2,8 +2,6 @@
 record with the same key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Final, Literal, NamedTuple
 

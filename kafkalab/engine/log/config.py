@@ -1,7 +1,5 @@
 """Typed access to the topic configs that affect logs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import Any, Final, Self
@@ -101,14 +99,14 @@ def _parse_list(text: str) -> frozenset[str]:
     return frozenset(part.strip() for part in text.split(",") if part.strip())
 
 
-_PARSERS: Final[Mapping[str, Callable[[str], Any]]] = {
-    "int": int,
-    "float": float,
-    "bool": _parse_bool,
-    "str": str.strip,
-    "frozenset[str]": _parse_list,
+_PARSERS: Final[Mapping[object, Callable[[str], Any]]] = {
+    int: int,
+    float: float,
+    bool: _parse_bool,
+    str: str.strip,
+    frozenset[str]: _parse_list,
 }
-_BY_NAME: Final = {field.name.replace("_", "."): (field.name, _PARSERS[str(field.type)]) for field in fields(LogConfig)} | {
+_BY_NAME: Final = {field.name.replace("_", "."): (field.name, _PARSERS[field.type]) for field in fields(LogConfig)} | {
     # Kafka's tests use this config to create segments smaller than segment.bytes allows.
     "internal.segment.bytes": ("segment_bytes", int),
 }

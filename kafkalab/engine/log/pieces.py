@@ -1,7 +1,5 @@
 """Reads small pieces of a replica's log for inspection. The node only copies bytes, and the caller decodes them in its own thread."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalab.engine.log.disk.region import NO_REGIONS

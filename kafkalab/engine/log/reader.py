@@ -10,8 +10,6 @@ raise an error. The functions that read a single file leave the caller to deal w
 ...     print(batch.header.base_offset, batch.header.record_count, batch.is_valid)
 """
 
-from __future__ import annotations
-
 import os
 import uuid
 from collections.abc import Iterator

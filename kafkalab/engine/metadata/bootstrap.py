@@ -5,8 +5,6 @@ metadata snapshot at offset 0 (KIP-1170). Earlier releases write them to ``boots
 The first active controller copies the records to the metadata log. The bootstrap records are not needed after that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final

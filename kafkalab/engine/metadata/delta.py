@@ -1,7 +1,5 @@
 """Describes changes to the metadata image, for use by metadata publishers."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass, field
 

@@ -6,8 +6,6 @@ Registration and partition objects are immutable and are replaced on each change
 A :class:`MetadataDelta` collects the changes made by a sequence of records, so that metadata publishers only need to process what changed.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace

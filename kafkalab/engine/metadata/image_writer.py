@@ -4,8 +4,6 @@ The order is the same as in Kafka. Features come first, starting with metadata.v
 brokers, controllers, topics with their partitions, configs, quotas, producer ids, ACLs, SCRAM credentials and delegation tokens.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

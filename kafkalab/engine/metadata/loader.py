@@ -7,8 +7,6 @@ Loading a snapshot also publishes one delta, which holds the differences between
 snapshot is deleted. The snapshot is read into a separate image, a few records at a time, while the current image remains in use.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, Protocol

@@ -4,8 +4,6 @@ Every node must be able to read the records, but older nodes cannot read newer r
 minimum ``metadata.version``. The minimums match Kafka's (kafka-features; KIP-631, KIP-858, KIP-966, KIP-1066).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final

@@ -1,7 +1,5 @@
 """Data types for the metadata image: brokers, controllers, topics and partitions, plus the key types for other entries."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Example argument: ``SCRAM-SHA-256=[name=alice,password=secret]``.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import hashlib

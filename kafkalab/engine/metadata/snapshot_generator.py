@@ -8,8 +8,6 @@ to six times. If snapshots were triggered only by Kafka's 20 MB threshold, these
 startup would have more records to replay.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 from itertools import islice

@@ -4,8 +4,6 @@ The table is used to build ApiVersions responses. The router also uses it to val
 versions are flexible (https://kafka.apache.org/protocol#protocol_api_keys).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum, auto

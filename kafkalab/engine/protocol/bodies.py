@@ -1,7 +1,5 @@
 """Builds message bodies, the dicts that the codec encodes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 from uuid import UUID

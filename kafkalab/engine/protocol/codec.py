@@ -8,8 +8,6 @@ target version has no such field, and omitted fields get their defaults. Tests a
 version (see :func:`check_keys`).
 """
 
-from __future__ import annotations
-
 import os
 import struct
 from collections.abc import Callable, Mapping, Sequence

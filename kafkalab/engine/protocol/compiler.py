@@ -4,8 +4,6 @@ The generated readers check that each length field fits within the remaining byt
 trusts an array's declared length, so an invalid length can crash the process.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial

@@ -3,8 +3,6 @@
 The check needs an extra pass over all keys, so it runs only in tests and the simulator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

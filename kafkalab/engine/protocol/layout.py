@@ -5,8 +5,6 @@ kio has no schemas for the records in ``__cluster_metadata`` or the coordinator 
 Each field declares its wire type and versions with :func:`kafka_field`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import MISSING, Field, dataclass, field, fields, is_dataclass, replace
 from datetime import datetime, timedelta

@@ -14,8 +14,6 @@ Each type declares the fields from every version of the message. If a field was 
 only in messages that were decoded from an earlier version.
 """
 
-from __future__ import annotations
-
 from enum import IntEnum
 from typing import TypeVar
 

@@ -9,8 +9,6 @@ In requests, a zero UUID is decoded as None. In metadata records it is preserved
 # kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Looks up APIs and errors by user-supplied name."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterable
 

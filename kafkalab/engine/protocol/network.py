@@ -1,7 +1,5 @@
 """The interface for sending requests to other nodes. It has a socket implementation and a simulated one."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 

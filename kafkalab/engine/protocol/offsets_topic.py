@@ -10,8 +10,6 @@ instead. A null in such a field is therefore written explicitly, because Kafka w
 # It is safe to call kafka_field in dataclass defaults: it works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
-from __future__ import annotations
-
 import struct
 import uuid
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Only gauges and sums are parsed, because Kafka clients push no other types. Hist
 skipped. Field numbers come from ``opentelemetry/proto/metrics/v1/metrics.proto``.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from itertools import islice

@@ -1,7 +1,5 @@
 """Wire protocol primitives: unsigned varints, UUIDs, and the exception for malformed data."""
 
-from __future__ import annotations
-
 import uuid
 from functools import lru_cache
 from typing import Final

@@ -1,7 +1,5 @@
 """Reads the protobuf wire format without a schema. A message is a sequence of fields, each with a number and a wire type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

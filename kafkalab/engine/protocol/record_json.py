@@ -4,8 +4,6 @@ Ids use Kafka's string representation, and bytes are base64-encoded. As in the w
 from its default.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from typing import Any, Final

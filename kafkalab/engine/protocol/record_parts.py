@@ -4,8 +4,6 @@ A key starts with the record type (int16) and never uses the flexible encoding. 
 value is a tombstone. Every length is checked, because data from disk or from other brokers may be corrupt.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Mapping
 from typing import ClassVar, Final, TypeVar

@@ -2,8 +2,6 @@
 and features to clients.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

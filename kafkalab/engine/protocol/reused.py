@@ -1,7 +1,5 @@
 """Caching for message parts that are sent repeatedly."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable
 from typing import Any, TypeVar
 

@@ -2,8 +2,6 @@
 schema of such a version is derived from the version that follows it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from dataclasses import field, fields, make_dataclass

@@ -3,8 +3,6 @@
 # RUF009 is a false positive here: kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 # ruff: noqa: RUF009
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass
 from types import MappingProxyType

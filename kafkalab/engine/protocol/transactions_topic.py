@@ -2,8 +2,6 @@
 
 # kafka_field works like dataclasses.field, and all default values passed to it are immutable.
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Final

@@ -3,8 +3,6 @@
 Only the latest version of each API is declared. The declarations follow the schemas in ``common/message`` in kafka-clients 3.9.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import field, make_dataclass
 from types import GenericAlias

@@ -7,8 +7,6 @@ Addresses come from three sources, which may disagree:
 * The bootstrap servers, whose node ids are initially unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -5,8 +5,6 @@ the work shares the event loop with fetches, votes and heartbeats. To keep the l
 number of records. The remaining records are read from the log in later iterations.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Final

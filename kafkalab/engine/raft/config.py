@@ -1,7 +1,5 @@
 """Timeouts and size limits for the metadata quorum."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Self
 

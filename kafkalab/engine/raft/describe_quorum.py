@@ -1,7 +1,5 @@
 """Handles DescribeQuorum requests, which list the voters and observers with their offsets and listeners (KIP-595, KIP-836, KIP-853)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors

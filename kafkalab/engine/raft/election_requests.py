@@ -5,8 +5,6 @@ may be out of date. The member may not have fetched the latest voter change yet 
 changed in its config.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Election timeouts. They are randomized so that members do not start elections at the same time and split the vote."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.raft.config import RaftConfig

@@ -1,7 +1,5 @@
 """Runs elections: sends pre-vote and vote requests and counts the responses (KIP-595, KIP-996)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Holds fetch requests on the leader until new records arrive."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

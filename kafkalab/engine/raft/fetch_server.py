@@ -4,8 +4,6 @@ If this node is not the leader, it responds with the leader's id. The leader res
 watermark, or if the replica has diverged or needs a snapshot. Otherwise it holds the fetch until there is something to send.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Only one request is in flight at a time. A follower fetches from its leader. A m
 whose response identifies the leader. An observer does the same when its leader stops responding.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from functools import partial

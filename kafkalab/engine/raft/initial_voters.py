@@ -1,7 +1,5 @@
 """Parses the initial voters for the ``format`` command: a comma-separated list of ``id@host:port:directory`` entries (KIP-853)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.common.ids import uuid_from_text

@@ -2,8 +2,6 @@
 majority, it resigns and notifies the other voters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Final
 

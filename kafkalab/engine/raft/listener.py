@@ -1,7 +1,5 @@
 """The interface through which a quorum member reports committed records and leader changes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple, Protocol
 

@@ -5,8 +5,6 @@ auto-join asks to be added as a voter. If the voter set still lists the observer
 entry to be removed.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from functools import partial

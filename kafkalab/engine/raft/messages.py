@@ -1,7 +1,5 @@
 """Request and response bodies for the Raft protocol. Each contains exactly one topic with one partition."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Protocol

@@ -1,7 +1,5 @@
 """The log interface that Raft depends on, and helpers for encoding and decoding batches."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Final, Protocol

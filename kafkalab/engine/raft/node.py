@@ -16,8 +16,6 @@ Invariants:
 and handle requests and append to the log.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Callable, Mapping, Sequence

@@ -10,8 +10,6 @@ Invariants:
 Callbacks handle the side effects of a transition, such as requests and timers.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from typing import Final

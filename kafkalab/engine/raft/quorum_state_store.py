@@ -7,8 +7,6 @@ A vote is persisted before it is sent. Otherwise a member could vote again in th
 leaders.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Collection

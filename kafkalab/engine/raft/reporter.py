@@ -1,7 +1,5 @@
 """Reports a quorum member's events and state to telemetry."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock

@@ -1,7 +1,5 @@
 """Deletes old snapshots, along with the preceding log segments, when the retention time or size limit is exceeded (KIP-630)."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from typing import Final

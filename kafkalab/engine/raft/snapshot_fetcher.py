@@ -4,8 +4,6 @@ One request is in flight at a time, and a failed chunk is retried a few times. I
 unexpected response, the partial file is discarded. The next Fetch response then tells the follower which snapshot to download, if any.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -5,8 +5,6 @@ records follow, and a final control batch holds the footer (KIP-630, KIP-853). O
 snapshot's epoch. A file without a footer is incomplete.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial

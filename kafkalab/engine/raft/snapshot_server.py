@@ -1,7 +1,5 @@
 """The leader side of FetchSnapshot, which serves a snapshot file in chunks (KIP-630)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import ApiError, Errors

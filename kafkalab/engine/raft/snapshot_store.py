@@ -6,8 +6,6 @@ consists of the snapshot's end offset and the epoch of its last record.
 A file has the suffix ``.part`` until it is fully synced. A file without that suffix is always complete, unless the disk has failed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import re

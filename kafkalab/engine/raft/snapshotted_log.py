@@ -8,8 +8,6 @@ A log that starts above offset 0 needs a snapshot that covers the earlier record
 * An unreadable snapshot is ignored, unless the log depends on it. In that case the node fails to start.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from typing import Final

@@ -5,8 +5,6 @@ objects do not use the clock, network or disk. Transitions are performed by :mod
 object each time. Observers (brokers) are always in the Unattached or Follower state.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Mapping
 from enum import Enum

@@ -8,8 +8,6 @@ While kraft.version is 0, the voters are static. The leader keeps their endpoint
 upgrade kraft.version.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass

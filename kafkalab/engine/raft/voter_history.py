@@ -5,8 +5,6 @@ change follows another (KIP-853). When the log is truncated, the voter sets in t
 advances, the last voter set before the new start offset is kept.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, Generic, Protocol, TypeVar

@@ -1,7 +1,5 @@
 """Request and response bodies for AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import Errors

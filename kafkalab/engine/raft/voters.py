@@ -4,8 +4,6 @@ The directory id reveals when a node's disk has been replaced. Static voters hav
 sets are immutable, so each change creates a new set.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -6,8 +6,6 @@ record objects. The checksum does not cover the base offset or leader epoch, so 
 A malformed batch raises :class:`ApiError`, so that the error can be returned to the client that sent the batch.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple, Self

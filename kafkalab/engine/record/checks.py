@@ -4,8 +4,6 @@ A large compressed batch is decompressed and validated one chunk at a time (:fun
 chunk, only the start of that record is checked.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator
 from typing import Final, NamedTuple

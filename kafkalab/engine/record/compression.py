@@ -5,8 +5,6 @@ reject a batch, so this module limits memory use instead. Data below a size limi
 (:func:`decompressed_pieces`), as in Kafka.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from collections.abc import Callable, Iterable, Iterator

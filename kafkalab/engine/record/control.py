@@ -4,8 +4,6 @@ A control batch contains one record, whose key specifies its type. Unknown types
 Malformed data raises an error.
 """
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass
 from enum import IntEnum

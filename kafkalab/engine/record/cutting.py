@@ -1,7 +1,5 @@
 """Cuts a stored batch down to a range of offsets. To a client, the result looks like a compacted batch."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, BatchHeader, read_header, read_varint, rebuild, records_payload, validate
 from kafkalab.engine.record.compression import compress

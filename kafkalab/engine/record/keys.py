@@ -7,8 +7,6 @@ only their length and key are read.
 Batches in the log were validated when they were appended, but a malformed batch still raises an error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import chain, repeat

@@ -7,8 +7,6 @@ A message set is a sequence of messages, each with its own offset and CRC-32. Fo
 wrapper, has another message set as its value. Neither format supports record headers, producer ids, transactions or zstd.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Maps keys to partitions like the Java producer. librdkafka uses the same mapping with ``partitioner=murmur2_random``."""
 
-from __future__ import annotations
-
 import struct
 from typing import Final
 

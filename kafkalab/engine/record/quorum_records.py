@@ -1,7 +1,5 @@
 """The control records KRAFT_VERSION and KRAFT_VOTERS, which keep the voter set in the metadata log (KIP-853)."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Appends records from producers and coordinators, and responds once they are committed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Final

@@ -4,8 +4,6 @@ One request is in flight at a time, and it carries all pending assignments. A re
 because it is idempotent.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Callable

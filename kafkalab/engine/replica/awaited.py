@@ -5,8 +5,6 @@ completes, so the broker completes it immediately. The follower's next fetches a
 the follower has requested all the new partitions, or for at most one second.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 

@@ -5,8 +5,6 @@ following request. The lowest log start offset among the live replicas is the *l
 low watermark reaches the requested offset.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 

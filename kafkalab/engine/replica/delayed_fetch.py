@@ -4,8 +4,6 @@ A delayed fetch is woken when one of its partitions receives new records, advanc
 the deadline. Each request gets exactly one response.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 

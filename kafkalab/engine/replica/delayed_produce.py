@@ -4,8 +4,6 @@ Each partition in a request is tracked separately. A partition completes when it
 broker loses leadership. A timer enforces the request's deadline. Each request gets exactly one response.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

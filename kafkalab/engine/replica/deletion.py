@@ -1,7 +1,5 @@
 """Deletes records at the start of a partition's log (DeleteRecords)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.errors import ApiError, Errors

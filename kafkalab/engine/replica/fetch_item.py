@@ -1,7 +1,5 @@
 """The entry for one partition in a fetch request."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeAlias

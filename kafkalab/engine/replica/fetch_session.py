@@ -5,8 +5,6 @@ epoch increases with each request, so that lost or duplicate requests are detect
 sessions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Final
 

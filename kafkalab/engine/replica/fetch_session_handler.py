@@ -1,7 +1,5 @@
 """Manages the follower side of a fetch session with a leader (KIP-227)."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable
 

@@ -2,8 +2,6 @@
 about the gaps in order to count the delivered records.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -10,8 +10,6 @@ the initial backoff is short, because new metadata usually arrives within millis
 the leader's response for a partition is invalid, so that partition is not fetched again until its leader epoch changes.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass

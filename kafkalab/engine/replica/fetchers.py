@@ -4,8 +4,6 @@ There are up to ``num.replica.fetchers`` fetchers per leader broker. The choice 
 fetchers never replicate the same partition at once.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from zlib import crc32
 

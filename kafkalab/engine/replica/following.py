@@ -1,7 +1,5 @@
 """Applies a leader's fetch response to a follower's log."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.record.batch import HEADER_BYTES, batches_up_to_epoch, read_header, validate

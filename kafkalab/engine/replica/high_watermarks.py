@@ -1,7 +1,5 @@
 """The high watermark checkpoint (``replication-offset-checkpoint``). It provides each replica's initial high watermark at startup."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable
 from typing import TYPE_CHECKING

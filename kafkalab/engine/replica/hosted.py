@@ -3,8 +3,6 @@
 States change on metadata updates (:meth:`HostedReplicas.apply`) and on disk failures.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection
 from itertools import islice

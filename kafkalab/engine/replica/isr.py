@@ -5,8 +5,6 @@ joining and leaving replicas (KIP-497). A write is acknowledged only after it ha
 safe whether or not the change succeeds.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

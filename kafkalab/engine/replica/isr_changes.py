@@ -4,8 +4,6 @@ A change stays pending until the controller responds or a metadata update shows 
 response is retried. The leader and partition epochs in the request prevent a change from being applied twice.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Adds the partition's current leader to a response, as a hint for a client that contacted the wrong broker (KIP-951)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Replica telemetry. This module periodically reports the offsets, segments and log summary of each replica that has changed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.time import Alarm, Clock

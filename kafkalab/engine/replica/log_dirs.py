@@ -1,7 +1,5 @@
 """The contents of a broker's log directories (DescribeLogDirs)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ Writes go to :mod:`~kafkalab.engine.replica.appender` and fetches to :mod:`~kafk
 single thread.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Iterable
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ the broker flushes it, reports the new directory to the controller, and replaces
 deleted later. A move interrupted by a shutdown resumes at the next startup.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from functools import partial

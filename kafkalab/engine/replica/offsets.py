@@ -1,7 +1,5 @@
 """Looks up offsets for ListOffsets requests, either by timestamp or by a sentinel such as earliest or latest."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError, Errors

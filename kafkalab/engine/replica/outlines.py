@@ -1,7 +1,5 @@
 """Reports changes to each replica's log summary, which covers its leader epochs, transactions and compaction state."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from itertools import islice
 from typing import TYPE_CHECKING

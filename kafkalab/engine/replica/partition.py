@@ -15,8 +15,6 @@ This module contains the partition state and its transitions. See :mod:`~kafkala
 :mod:`~kafkalab.engine.replica.offsets` for ListOffsets.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import TYPE_CHECKING, Final, Protocol
 

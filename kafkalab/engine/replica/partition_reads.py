@@ -1,7 +1,5 @@
 """Per-partition fetch handling: updates follower positions and reads records."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from kafkalab.engine.common.errors import ApiError, Errors

@@ -5,8 +5,6 @@ A quota consists of a rate limit and a list of throttled replicas. Topics set th
 elapsed time. All listed replicas count toward the quota, but ISR members are never throttled, so that they do not fall out of the ISR.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """Serves consumer and follower fetches, either immediately or once enough data is available."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The record count is not stored anywhere, so it is computed from the batch header
 once. The scan also finds the earliest delete horizon and collects a limited number of offset gaps.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -4,8 +4,6 @@ The client also receives the error, but not every client shows it. At most one l
 flood the log. Each line includes the number of rejections since the previous line.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING, Final
 

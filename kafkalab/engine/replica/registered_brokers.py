@@ -1,7 +1,5 @@
 """Looks up the broker registration data that is needed for replication."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.replica.remote import NEVER_FETCHED, UNKNOWN_BROKER_EPOCH

@@ -6,8 +6,6 @@ Under continuous writes, the follower's log end offset may never equal the leade
 each fetch. If the follower reaches that offset by its next fetch, it counts as caught up as of the earlier fetch (KAFKA-2350).
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Retries opening replicas after a storage error, with exponential backoff starting at one second."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Final

@@ -4,8 +4,6 @@ Telemetry recordings store every reported value in full. To keep recordings smal
 segments are reported separately and less often.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple

@@ -4,8 +4,6 @@ With Kafka's rack-aware selector, a consumer that sets ``client.rack`` is redire
 contain the fetch offset. Without the selector, all consumers read from the leader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 

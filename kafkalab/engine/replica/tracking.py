@@ -9,8 +9,6 @@ A clean partition is one in which the follower has reached the leader's log end 
 session confirms that the follower is still caught up (:meth:`RemoteReplica.caught_up_at`).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:

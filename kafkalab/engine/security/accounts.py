@@ -1,7 +1,5 @@
 """Looks up SCRAM accounts, which are the users and delegation tokens in the cluster metadata."""
 
-from __future__ import annotations
-
 import hmac
 from base64 import b64encode
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Tracks, logs and reports the requests that a node's authorizer denies. Memory usage is bounded."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import Counter

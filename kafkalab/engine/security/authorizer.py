@@ -4,8 +4,6 @@ Super users may perform any operation. For other principals, a DENY ACL takes pr
 is denied, unless the resource has no ACLs at all and ``allow.everyone.if.no.acl.found`` is set.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from typing import Final, NamedTuple

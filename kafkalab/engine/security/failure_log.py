@@ -4,8 +4,6 @@ A misconfigured client retries many times a second. The first failure is reporte
 is reported once per interval.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

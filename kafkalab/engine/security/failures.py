@@ -1,7 +1,5 @@
 """Error types for failed TLS handshakes and SASL authentication."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from enum import StrEnum, auto
 from typing import Final

@@ -3,8 +3,6 @@
 JAAS configuration contains passwords, so error messages give a position instead of quoting the text.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

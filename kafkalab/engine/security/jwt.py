@@ -1,7 +1,5 @@
 """Validates OAUTHBEARER tokens in the same way as Kafka. Both signed tokens (KIP-768) and unsecured development tokens are supported."""
 
-from __future__ import annotations
-
 import json
 from base64 import urlsafe_b64decode
 from collections.abc import Callable, Mapping, Sequence

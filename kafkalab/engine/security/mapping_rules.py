@@ -1,7 +1,5 @@
 """Maps a client certificate's subject to a user name using ``ssl.principal.mapping.rules`` (KIP-371)."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 # Unlike re, the regex package supports timeouts and Java's syntax for named groups and character properties.

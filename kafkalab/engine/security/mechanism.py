@@ -2,8 +2,6 @@
 I/O.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple, Protocol
 
 from kafkalab.engine.security.failures import HandshakeError, Reason, shown

@@ -1,7 +1,5 @@
 """The SASL/OAUTHBEARER message exchange (RFC 7628, KIP-255). :mod:`~kafkalab.engine.security.jwt` validates the token."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """SASL/PLAIN (RFC 4616). Users are defined by ``user_<name>="<password>"`` options in the listener's login module."""
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Mapping
 from typing import Final

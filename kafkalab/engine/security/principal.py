@@ -1,7 +1,5 @@
 """Client principals and their serialization in Envelope requests (KIP-590)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final, Self
 

@@ -1,7 +1,5 @@
 """The security protocols that a listener can use."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from kafkalab.engine.common.config import BrokerConfig

@@ -1,7 +1,5 @@
 """Creates SASL clients from Java client configs."""
 
-from __future__ import annotations
-
 import json
 from base64 import urlsafe_b64encode
 from collections.abc import Mapping

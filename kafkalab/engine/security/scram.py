@@ -4,8 +4,6 @@ Passwords are encoded as UTF-8 without SASLprep. Channel binding is not supporte
 username is a delegation token id (KIP-48).
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

@@ -4,8 +4,6 @@ An event loop normally accepts every connection. If the process runs out of file
 This module leaves excess connections in the listen backlog instead, so that descriptors remain available for the nodes' data files.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -5,8 +5,6 @@ Only one thread can run Python at a time. When threads run on different cores, e
 record takes about 12 handoffs. Sharing a core halves the number of handoffs and reduces CPU time by about 20%.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

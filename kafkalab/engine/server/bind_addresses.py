@@ -1,7 +1,5 @@
 """Resolves a listener's host to bind addresses. A host name may resolve to several addresses, and a wildcard covers both IPv4 and IPv6."""
 
-from __future__ import annotations
-
 import socket
 from contextlib import suppress
 from ipaddress import ip_address

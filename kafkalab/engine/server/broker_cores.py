@@ -1,7 +1,5 @@
 """Creates and connects the broker-only components: replicas, groups, transactions and broker registration."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from functools import partial
 from pathlib import Path

@@ -9,8 +9,6 @@ limited amount of additional data is read. The remaining data stays in the clien
 A :class:`~kafkalab.engine.server.file_sender.FileSender` sends records directly from log files, and the transport sends everything else.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

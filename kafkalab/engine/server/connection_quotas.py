@@ -12,8 +12,6 @@ Controller listeners are subject only to per-listener limits. Otherwise, a limit
 controller.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections import Counter, deque

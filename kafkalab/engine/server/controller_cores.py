@@ -1,7 +1,5 @@
 """Creates and connects the controller-only components: the quorum controller, its registration, and the ZooKeeper migration driver."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING

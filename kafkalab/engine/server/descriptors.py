@@ -5,8 +5,6 @@ therefore raises its soft limit to the hard limit, as Java does. If the limit is
 for data files. New connections must wait if only reserved descriptors are left.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import sys

@@ -1,7 +1,5 @@
 """Runs blocking disk operations in threads, off the node's event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time

@@ -3,8 +3,6 @@
 The entrance reads the relay's header and then hands the connection to the listener, which applies its own TLS and SASL settings.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable

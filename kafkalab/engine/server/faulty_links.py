@@ -22,8 +22,6 @@ enough, because a client could also call itself ``broker-2``. The request type i
   links.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import logging

@@ -1,7 +1,5 @@
 """Stops a node when the cluster uses a feature level that KafkaLab does not support."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -5,8 +5,6 @@ empty. Bytes and file regions are sent in FIFO order. While the file sender has 
 go through the file sender.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

@@ -5,8 +5,6 @@ With a dynamic quorum, the snapshot also lists the initial voters. For releases 
 ``bootstrap.checkpoint`` instead. Directories that are already formatted are left unchanged.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Counts the size-prefixed frames in a byte stream without buffering them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 PREFIX_BYTES: Final = 4

@@ -1,7 +1,5 @@
 """The configs that identify a node. Kafka reads them from ``server.properties``; KafkaLab sets them for each node."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.config.lists import split_like_java
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
 from kafkalab.engine.common.metadata_mode import MetadataMode

@@ -5,8 +5,6 @@ individual batch only if the batch failed or could be a retry. A batch could be 
 a leader change.
 """
 
-from __future__ import annotations
-
 import uuid
 import zlib
 from bisect import bisect_right

@@ -1,7 +1,5 @@
 """Accumulates the produce and fetch activity on a broker's connections until it is reported to the ledger."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Collects a broker's produce and fetch activity, and sends it to the ledger twice a second. Nothing is sent while there are no changes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from typing import Final, TypeVar
 

@@ -2,8 +2,6 @@
 input.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import sys

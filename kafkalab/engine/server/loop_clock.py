@@ -5,8 +5,6 @@ expensive, because closing a timer takes an extra loop iteration and requires th
 single event loop timer.
 """
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 import math

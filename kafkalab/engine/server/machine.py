@@ -3,8 +3,6 @@
 They are passed as one object, so that the same code runs on a real or simulated machine.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ctypes
 import os

@@ -1,7 +1,5 @@
 """A broker's cluster membership: the interface and its KRaft implementation. For ZooKeeper, see ``zookeeper/membership.py``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Protocol

@@ -7,8 +7,6 @@ A restarted node allocates large blocks while it catches up on replication. With
 allocated but unused.
 """
 
-from __future__ import annotations
-
 import ctypes
 import sys
 from functools import cache

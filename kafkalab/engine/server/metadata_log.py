@@ -1,7 +1,5 @@
 """Opens and checks a node's metadata log and its snapshots."""
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Tracks which nodes in this process are busy with requests. The nodes share the GIL, so one node's background work delays the others."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from pathlib import Path

@@ -2,8 +2,6 @@
 :class:`Tap`.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Manages a node's inbound connections and its outbound connections to other nodes."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Final

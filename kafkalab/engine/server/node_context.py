@@ -1,7 +1,5 @@
 """The context shared by a node's components."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass, field

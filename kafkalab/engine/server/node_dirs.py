@@ -4,8 +4,6 @@ The first directory holds the metadata log, and the node cannot run without it. 
 ZooKeeper mode, a failure in the first directory is also tolerated.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Creates the appropriate type of node from a ``NodeSpec``."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import TYPE_CHECKING, TypeAlias

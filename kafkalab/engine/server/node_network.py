@@ -1,7 +1,5 @@
 """Sends requests to other nodes over TCP, using two connections per remote node: one for fetches and one for all other requests."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

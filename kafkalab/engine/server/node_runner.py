@@ -1,7 +1,5 @@
 """Runs a node in a dedicated thread, and starts, stops, kills and pauses it."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import sys

@@ -4,8 +4,6 @@ Bytes count as delivered once they are handed to the OS, unless the client's OS 
 available to a broker.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

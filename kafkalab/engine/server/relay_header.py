@@ -4,8 +4,6 @@ The format is described in https://www.haproxy.org/download/3.0/doc/proxy-protoc
 header, so its contents are only labels. Authorization, quotas and process lookups must never use them.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from ipaddress import ip_address

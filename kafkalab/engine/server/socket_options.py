@@ -1,7 +1,5 @@
 """Sets options on a connected socket, which its peer may have reset at any moment."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 

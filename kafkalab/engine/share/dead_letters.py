@@ -7,8 +7,6 @@ Each dead-letter record has headers that identify the original record and the ca
 partition go to the same partition of the dead-letter topic.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """Delays a ShareFetch request until records are available to acquire."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 

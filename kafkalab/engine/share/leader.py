@@ -5,8 +5,6 @@ group has no sessions left on this broker. This avoids stale state, because the 
 altered or deleted.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Publishes telemetry samples for share-partitions whose state has changed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, cast
 
 from kafkalab.engine.common.time import Alarm, Clock, Timer

@@ -2,8 +2,6 @@
 has not acquired.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalab.engine.log.disk.region import FileRegion

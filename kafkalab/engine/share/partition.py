@@ -9,8 +9,6 @@
   record stays in the archiving state until it has been written to that topic.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence

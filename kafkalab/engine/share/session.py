@@ -1,7 +1,5 @@
 """Share sessions. A session tracks the partitions that a member fetches from a broker, and enforces request ordering."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final

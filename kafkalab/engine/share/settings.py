@@ -1,7 +1,5 @@
 """The share group configs that partition leaders apply."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, Final, NamedTuple
 

@@ -4,8 +4,6 @@ The runs cover every offset from the start offset to the end offset. A fetch add
 cost of these operations does not depend on the number of records. A run is split only when its records end up in different states.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Summaries of client applications, as computed by :mod:`kafkalab.analysis.applications`. All timestamps use this machine's wall clock."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from types import MappingProxyType

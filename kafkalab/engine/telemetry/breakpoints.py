@@ -1,7 +1,5 @@
 """Telemetry for client processes that are suspended or run under a debugger."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Messages that explain why the log cleaner cannot compact a log. They cover every cause except a low dirty ratio."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.outlines import CleanerFacts, CleanerLimit, CleanerState
 from kafkalab.engine.telemetry.voice import Voice
 

@@ -1,7 +1,5 @@
 """What a client has reported about itself in the metrics that it pushes (KIP-714). A client that reports nothing has proved nothing."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, NamedTuple
 
 STREAMS_ENTRIES_MAX: Final = 100

@@ -1,7 +1,5 @@
 """The records that a Kafka Streams application has dropped, according to the "Skipping record" lines in its output."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.telemetry.evidence import RecordPosition

@@ -1,7 +1,5 @@
 """The details of a controller election. The election diagram draws them, and the timeline leaves them out."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from kafkalab.engine.telemetry.events import Event

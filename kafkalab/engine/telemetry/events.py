@@ -5,8 +5,6 @@ ISR changes, the group coordinator reports rebalances, and KafkaLab itself repor
 since the Unix epoch. Events are plain values and can be pickled.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

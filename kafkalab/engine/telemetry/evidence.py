@@ -3,8 +3,6 @@
 All of it is untrusted text, and may quote records or secrets.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import PureWindowsPath
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """Telemetry for removing group members whose process has exited. Kafka has no such feature, and waits for the session to expire."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

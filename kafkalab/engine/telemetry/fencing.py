@@ -3,8 +3,6 @@
 Such updates can arrive if a node was replaced while it was paused or slow.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """Value types for findings: client and group problems detected by :mod:`kafkalab.analysis.findings`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

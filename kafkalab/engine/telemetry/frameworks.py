@@ -1,7 +1,5 @@
 """Names the frameworks that KafkaLab recognizes, and recognizes the client ids and topic names that Kafka Streams and Connect generate."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Container, Iterable

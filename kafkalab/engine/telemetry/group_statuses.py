@@ -1,7 +1,5 @@
 """The statuses of an attached cluster's groups, which are judged from their polled offsets and members."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

@@ -5,8 +5,6 @@ Nodes publish telemetry to the hub, and readers drain it at their own pace. Publ
 hub. For events, each reader has a bounded queue and a count of the events dropped from it.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Identifies the application that a client belongs to, and derives application names from client ids."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections import Counter

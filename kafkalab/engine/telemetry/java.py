@@ -1,7 +1,5 @@
 """Telemetry for the Java processes that KafkaLab runs alongside the cluster: Connect workers and Kafka's word count demo."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final, NamedTuple

@@ -3,8 +3,6 @@
 Keys are named tuples, which cannot have base classes or class attributes, so each key class defines a static ``spec()`` method instead.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 

@@ -1,7 +1,5 @@
 """Value types for the ledger, which tracks what happened to produced and consumed records. See :mod:`kafkalab.analysis.ledger`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 

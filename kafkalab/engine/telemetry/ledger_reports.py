@@ -4,8 +4,6 @@
 ``order_ms`` instead. ``order_ms`` comes from the running clock.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import Enum
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A gauge is published when it changes, at most once every :data:`LEVEL_INTERVAL_M
 counters never decrease while a node is running, and readers compute rates from them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final, Literal, NamedTuple, get_args

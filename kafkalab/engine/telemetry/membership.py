@@ -1,7 +1,5 @@
 """Events about nodes joining or leaving a cluster, and about KafkaLab's connection to a monitored external cluster."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Telemetry for a ZooKeeper to KRaft migration (KIP-866), reported by the cluster host and the controllers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple

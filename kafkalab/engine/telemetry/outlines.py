@@ -3,8 +3,6 @@
 All end offsets are exclusive. Times use the broker's wall clock.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Per-member rebalance progress, as reported by the group coordinator."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

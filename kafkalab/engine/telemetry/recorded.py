@@ -2,8 +2,6 @@
 diagnostics.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

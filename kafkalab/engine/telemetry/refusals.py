@@ -1,7 +1,5 @@
 """Authorization denials, as reported by nodes."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.acls import Acl, AclAction

@@ -1,7 +1,5 @@
 """Tracks the errors returned to the client on each connection."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.compat.names import deprecated_names

@@ -4,8 +4,6 @@ Each stream thread has a restore consumer, whose fetch requests show how much of
 requires no client support. The fetch offsets are also more up to date than the task offsets that members send in heartbeats.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ clients or request kinds.
 Requests that are still in progress are stored separately, because nodes report them again whenever they change.
 """
 
-from __future__ import annotations
-
 import threading
 import uuid
 from collections import deque

@@ -1,7 +1,5 @@
 """Messages that describe fault injection rules and their effects on requests."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.texts import joined, translatable

@@ -1,7 +1,5 @@
 """Value types for request fault injection: rule definitions, hit counts and held requests."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, fields
 from enum import StrEnum
 from typing import Any, Literal, NamedTuple

@@ -6,8 +6,6 @@ clock leaves out any long interval in which nobody read it. That works only whil
 Nodes in other processes share their host's clock. A node that is paused alone therefore loses no time, and its timeouts expire as in Kafka.
 """
 
-from __future__ import annotations
-
 import math
 import mmap
 import os

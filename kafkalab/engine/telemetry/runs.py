@@ -1,7 +1,5 @@
 """Telemetry for the user's programs that KafkaLab runs, and for the log files that it follows."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Events for schema registry requests that indicate an application problem, or that Confluent's registry would handle differently."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from kafkalab.engine.telemetry.events import Event

@@ -1,7 +1,5 @@
 """Telemetry for the schema registry that runs alongside the cluster."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

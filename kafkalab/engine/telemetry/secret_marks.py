@@ -4,8 +4,6 @@ Only a runner knows its program's variables, but another process may save the ou
 reads the values from the marked text. A value that was never printed stays in the runner.
 """
 
-from __future__ import annotations
-
 from typing import Final, TypeVar
 
 from kafkalab.engine.common.known_secrets import KnownSecrets

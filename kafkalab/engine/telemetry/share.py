@@ -1,7 +1,5 @@
 """The state of a share group's in-flight records, as reported by the partition leader (KIP-932)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 

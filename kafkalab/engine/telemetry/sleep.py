@@ -1,7 +1,5 @@
 """Events that report a jump of the wall clock, compared with the time in which the cluster ran."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from kafkalab.engine.telemetry.events import Event

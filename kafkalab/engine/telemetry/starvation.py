@@ -1,7 +1,5 @@
 """Events that report CPU starvation on the machine that runs the nodes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Telemetry and results for an application that receives its records step by step."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """What recently happened to a replica's segment files: deletions, and reads by consumers. Times use the broker's wall clock."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The coordinator's view of a Streams application, reported as part of the group's state."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 TaskName = tuple[str, int]

@@ -1,7 +1,5 @@
 """Finds the summary that covers a request, a connection or a finding. These name only the application, which may be split."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 
 from kafkalab.engine.telemetry.applications import ApplicationSummary

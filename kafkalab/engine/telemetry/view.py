@@ -1,7 +1,5 @@
 """Typed read access to telemetry gauges. Each key class declares the type of its values."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 

@@ -1,7 +1,5 @@
 """Helpers for formatting events: translation, number formats and node names."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple

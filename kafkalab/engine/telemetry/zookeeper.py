@@ -3,8 +3,6 @@
 An ensemble's ``epoch`` is the upper 32 bits of its zxids. ``controller_epoch`` is the value stored in ``/controller_epoch``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 

@@ -8,8 +8,6 @@ To get the same behavior from librdkafka, a trusted intermediate CA is replaced 
 dates and constraints. This works because a trust anchor's own signature is never verified.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime

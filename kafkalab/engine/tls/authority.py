@@ -1,7 +1,5 @@
 """A per-cluster certificate authority (CA). It uses P-256 keys, which all clients support and which are fast to generate."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

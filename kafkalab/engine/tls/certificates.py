@@ -1,7 +1,5 @@
 """In-memory handling of certificates and private keys."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass

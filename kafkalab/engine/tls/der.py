@@ -1,7 +1,5 @@
 """A minimal ASN.1 DER parser for data with a known structure. Tags are ignored. Invalid or unsupported input raises ValueError."""
 
-from __future__ import annotations
-
 
 def content(data: bytes) -> bytes:
     """The content of the first element in ``data``."""

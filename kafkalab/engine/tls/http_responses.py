@@ -1,7 +1,5 @@
 """Helpers that all HTTP clients use to retry requests and detect truncated responses."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from email.utils import parsedate_to_datetime

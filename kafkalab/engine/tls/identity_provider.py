@@ -1,7 +1,5 @@
 """Makes blocking requests to an OAuth identity provider to fetch its signing keys or a client credentials token (KIP-768)."""
 
-from __future__ import annotations
-
 import json
 import ssl
 from base64 import b64encode

@@ -4,8 +4,6 @@ A file consists of a header, the entries, and a SHA-1 digest computed over the p
 big-endian.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import io

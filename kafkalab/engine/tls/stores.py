@@ -3,8 +3,6 @@
 Error messages say which config needs to be fixed, and never contain a password or key.
 """
 
-from __future__ import annotations
-
 import re
 import textwrap
 import warnings

@@ -1,7 +1,5 @@
 """The TLS context for connecting to web services, such as a schema registry or a Maven repository."""
 
-from __future__ import annotations
-
 import os
 import ssl
 

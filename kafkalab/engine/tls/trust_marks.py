@@ -5,8 +5,6 @@ This module is needed because ``cryptography`` does not expose bag attributes (R
 already validated the file and the password.
 """
 
-from __future__ import annotations
-
 import hashlib
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Limits the requests that polling sends to an external cluster."""
 
-from __future__ import annotations
-
 from typing import Final
 
 ATTENDED_PER_S: Final = 4.8

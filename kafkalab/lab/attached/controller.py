@@ -1,7 +1,5 @@
 """Queries the quorum state, which is available only from the active controller."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.client.quorum import METADATA_QUORUM

@@ -3,8 +3,6 @@
 FindCoordinator is never sent, because it would make the cluster create its internal topics.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial

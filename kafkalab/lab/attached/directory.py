@@ -1,7 +1,5 @@
 """Tracks which broker coordinates each group or transactional ID, from the lists that the brokers return."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from typing import Generic, TypeVar
 

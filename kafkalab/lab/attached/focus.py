@@ -1,7 +1,5 @@
 """Describes which part of an external cluster the user is looking at."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Holds the gauges of an external cluster, and tracks which of them have changed."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.engine.telemetry.levels import Level, LevelKey

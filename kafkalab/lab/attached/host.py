@@ -1,7 +1,5 @@
 """Represents an attached (external) cluster. It supports only the commands that a regular Kafka client can perform."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Mapping

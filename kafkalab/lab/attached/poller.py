@@ -5,8 +5,6 @@ background jobs. Every few rounds, a *sweep* reads all committed offsets and hig
 A job's first run is outside the budget, so the first round reads everything.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

@@ -1,7 +1,5 @@
 """Defines a reading: one kind of request that the poller sends to an external cluster again and again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import KW_ONLY, dataclass
 from typing import Any, Final, NamedTuple

@@ -1,7 +1,5 @@
 """Asks a broker for the offsets and sizes of its replicas."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """Describes what one round of polling has read."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Remembers when each job last ran, and chooses the jobs for the background."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 

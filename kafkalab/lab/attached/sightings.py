@@ -1,7 +1,5 @@
 """Tracks the nodes of a monitored external cluster, and whether each node is online."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Combines the results of polling an external cluster, and publishes what has changed."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Judges the groups after each round of polling, and publishes their statuses."""
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

@@ -1,7 +1,5 @@
 """Extracts the details of a Streams application from a StreamsGroupDescribe response."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 

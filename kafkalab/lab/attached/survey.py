@@ -1,7 +1,5 @@
 """Queries one broker of an external cluster, and notes the requests that it rejects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Derives topic and partition state from an external cluster's metadata, and emits events for the changes between polls."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 

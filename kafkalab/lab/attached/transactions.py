@@ -1,7 +1,5 @@
 """Queries a broker for the transactions that it coordinates."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Reads the next record at several positions with one Fetch request. It joins no group and commits nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Final
 

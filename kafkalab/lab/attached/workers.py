@@ -1,7 +1,5 @@
 """Runs polling jobs on worker threads, so that a hung broker does not delay the data of other brokers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Executor, Future, wait
 from typing import Any, NamedTuple

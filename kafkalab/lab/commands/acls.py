@@ -1,7 +1,5 @@
 """ACL commands. Like the commands in :mod:`~kafkalab.lab.commands.wire`, they work on any cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Final

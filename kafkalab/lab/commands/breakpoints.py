@@ -1,7 +1,5 @@
 """The command that makes the cluster wait for a client that is at a breakpoint."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.texts import translatable

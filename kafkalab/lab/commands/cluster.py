@@ -8,8 +8,6 @@ A command that is added here automatically becomes available in all of these pla
 - the calls from the app to the cluster process
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Callable, Mapping
@@ -51,13 +49,13 @@ from kafkalab.lab.commands.schema_registry import SchemaRegistryCommands
 from kafkalab.lab.commands.stepping import SteppingCommands
 from kafkalab.lab.commands.wire import TOPIC, WireCommands
 from kafkalab.lab.errors import HostError, InvalidArgument
+from kafkalab.lab.snapshot import ClusterSnapshot, TopicSnapshot
 
 if TYPE_CHECKING:
     from kafkalab.lab.nodes.clocks import ClockControl
     from kafkalab.lab.nodes.disk_faults import DiskControl
     from kafkalab.lab.nodes.link_faults import LinkControl
     from kafkalab.lab.nodes.node_supervisor import NodeSupervisor
-    from kafkalab.lab.snapshot import ClusterSnapshot, TopicSnapshot
 
 _log = logging.getLogger(logger_name(__name__))
 

@@ -1,7 +1,5 @@
 """Commands that remove group members whose process has exited."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.texts import translatable

@@ -1,7 +1,5 @@
 """The command that deletes all records and offsets, and the rules for what it keeps."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Commands that run Connect workers and Kafka's word count demo alongside a cluster."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Mapping

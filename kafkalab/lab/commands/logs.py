@@ -1,7 +1,5 @@
 """Commands that roll and clean logs on demand."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.texts import translatable

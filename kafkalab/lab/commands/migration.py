@@ -1,7 +1,5 @@
 """The commands that migrate a cluster from ZooKeeper to KRaft, and back."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Annotated, Final
 
 from kafkalab.engine.common.texts import translatable

@@ -1,7 +1,5 @@
 """Commands that manage fault injection rules and the requests held by those rules."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Annotated, Any
 

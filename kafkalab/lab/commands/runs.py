@@ -1,7 +1,5 @@
 """Commands that stop and start a program through the runner that has started it. They cannot start a new command."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 

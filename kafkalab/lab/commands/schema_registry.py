@@ -1,7 +1,5 @@
 """Commands that start and stop a cluster's schema registry."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from kafkalab.lab.arguments import check_types

@@ -1,7 +1,5 @@
 """Commands that deliver an application's records step by step. Kafka has no equivalent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final, Protocol
 

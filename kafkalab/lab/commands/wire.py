@@ -3,8 +3,6 @@
 The Kafka client is imported lazily to keep startup fast, because the app imports this module before showing its main window.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Annotated, Any, Final, TypeVar

@@ -4,8 +4,6 @@ The derived listeners bind to loopback unless ``--host`` is given. Unlike Docker
 advertised port.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 Dotenv libraries are unsuitable, because their escapes, comments and variable expansion differ from Compose's.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import ChainMap

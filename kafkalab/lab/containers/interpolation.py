@@ -1,7 +1,5 @@
 """Expands Docker Compose variable references, such as ``$NAME`` and ``${NAME:-default}``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from typing import Final

@@ -9,8 +9,6 @@ Each connection starts with a PROXY header (https://www.haproxy.org/download/3.0
 client's service and container. HTTP is forwarded unchanged.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import logging

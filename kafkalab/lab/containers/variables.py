@@ -4,8 +4,6 @@ The Apache and Confluent images use variable names like ``KAFKA_NUM_PARTITIONS``
 the wurstmeister image adds ``KAFKA_CREATE_TOPICS``. Hosts and paths in the values refer to the container, not to this machine.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import re

@@ -4,8 +4,6 @@ A YAML parser would reject many pasted snippets, which often mix YAML and ``.env
 Quoting, block scalars and line folding follow chapters 7 and 8 of YAML 1.2.
 """
 
-from __future__ import annotations
-
 import re
 import textwrap
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Defines the file in which the app keeps a cluster's resolved problems, skipped records and resent dead letters."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Reads a JSON file whose ``version`` key names its format."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Final, TypeVar

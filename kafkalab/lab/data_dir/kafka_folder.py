@@ -4,8 +4,6 @@ The node must be both a broker and the only controller (``process.roles=broker,c
 directory is rejected. The error message explains what the directory contains and how to read the data.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Mapping
 from pathlib import Path

@@ -4,8 +4,6 @@ Output is kept only while the directory has its marker, which the app creates an
 flood replaces only earlier floods. A file has a header and then one row per line, all in JSON. No file stays open, or is ever renamed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Reads and searches the output that is kept in a data directory."""
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field

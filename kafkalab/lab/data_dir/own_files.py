@@ -4,8 +4,6 @@ The data directory may also contain the user's files. A file belongs to a node o
 links are not followed and never count as node files.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

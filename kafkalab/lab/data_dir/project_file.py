@@ -1,7 +1,5 @@
 """Defines the file in a data directory that lets the app show a cluster's applications and commands again after a restart."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from dataclasses import replace

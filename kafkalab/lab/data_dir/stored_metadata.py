@@ -1,7 +1,5 @@
 """Reads a stopped cluster's metadata from one node's files, without modifying them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field

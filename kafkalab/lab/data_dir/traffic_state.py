@@ -3,8 +3,6 @@
 The state records whether the user enabled demo traffic, and which topic and groups were created for it.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import threading

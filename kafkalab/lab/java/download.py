@@ -1,7 +1,5 @@
 """Downloads pinned jars from Maven Central, or from the mirror configured in the user's Maven settings."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import http.client

@@ -3,8 +3,6 @@
 The checks run inside the worker rather than in a proxy, because clients could bypass a proxy by connecting directly to the worker's port.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Mapping
 from pathlib import Path

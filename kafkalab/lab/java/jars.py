@@ -4,8 +4,6 @@ The jars come from a Kafka installation if one is used. Otherwise, pinned versio
 repository.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -1,7 +1,5 @@
 """Builds the ``listeners`` config of a Connect worker that serves only this machine."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.endpoints import LOCALHOST, address_text

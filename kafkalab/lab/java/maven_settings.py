@@ -1,7 +1,5 @@
 """Reads the mirror URL, mirror credentials and proxies from the user's Maven settings."""
 
-from __future__ import annotations
-
 import os
 import re
 from fnmatch import fnmatchcase

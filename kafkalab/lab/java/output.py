@@ -1,7 +1,5 @@
 """Reports a Java process as a run, so that its log is analyzed like the output of a user's program."""
 
-from __future__ import annotations
-
 import itertools
 import time
 import uuid

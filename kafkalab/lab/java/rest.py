@@ -1,7 +1,5 @@
 """A client for a Connect worker's REST API. It never uses proxies or follows redirects."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import ssl

@@ -1,7 +1,5 @@
 """Finds a supported Java runtime and builds its command line."""
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import re

@@ -1,7 +1,5 @@
 """Default configs for Connect workers and the word count demo. User configs override them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The prebuilt Kafka Streams applications in ``resources/java/streams``. They run on the jars of the WordCount demo."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final, NamedTuple
 

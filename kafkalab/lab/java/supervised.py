@@ -1,7 +1,5 @@
 """Supervises one Java process across restarts and collects its log."""
 
-from __future__ import annotations
-
 import locale
 import os
 import re

@@ -1,7 +1,5 @@
 """Manages the Java processes of one cluster."""
 
-from __future__ import annotations
-
 import re
 import threading
 import time

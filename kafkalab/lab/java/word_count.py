@@ -1,7 +1,5 @@
 """Prepares a cluster for a Kafka Streams demo."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

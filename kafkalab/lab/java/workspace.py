@@ -1,7 +1,5 @@
 """Manages a temporary directory and the JVM that uses it. Both are cleaned up even if this process is killed."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 The commands for a running cluster are defined in :mod:`kafkalab.lab.commands.cluster`. Their effects can be observed through telemetry.
 """
 
-from __future__ import annotations
-
 import logging
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Creates, locks and releases a cluster's directories."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 from pathlib import Path

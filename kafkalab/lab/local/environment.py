@@ -1,7 +1,5 @@
 """Collects the environment variables that a local cluster gives to programs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalab.lab.local.cluster import BaseCluster

@@ -1,7 +1,5 @@
 """Waits for a cluster's gauges to change."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping

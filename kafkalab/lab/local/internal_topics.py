@@ -1,7 +1,5 @@
 """In fast mode, creates the coordinators' topics at startup. Kafka creates each one while its first client waits."""
 
-from __future__ import annotations
-
 from concurrent.futures import CancelledError
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Starts a cluster's nodes in the order that makes the cluster ready soonest."""
 
-from __future__ import annotations
-
 import os
 import time
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Checks that a cluster is healthy, accepts connections and can store a record."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Collection

@@ -1,7 +1,5 @@
 """Changes the layout of a running cluster: adds and removes nodes, sets racks, and applies the steps of a migration."""
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Builds the specification that a node is started with."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final

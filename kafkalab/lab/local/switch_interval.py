@@ -1,7 +1,5 @@
 """Shortens the GIL switch interval while nodes run as threads."""
 
-from __future__ import annotations
-
 import sys
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Sends captured requests and ledger reports from a node's process to the parent process. The node never blocks on the pipe."""
 
-from __future__ import annotations
-
 import threading
 import uuid
 from collections import deque

@@ -1,7 +1,5 @@
 """Tracks the wall clock skew injected into each node."""
 
-from __future__ import annotations
-
 import threading
 import time
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Injects and clears disk faults on nodes."""
 
-from __future__ import annotations
-
 import logging
 from math import inf
 

@@ -1,7 +1,5 @@
 """Sends the gates of the stepping applications to the brokers, and collects what the gates have seen."""
 
-from __future__ import annotations
-
 from concurrent.futures import CancelledError
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final, NamedTuple

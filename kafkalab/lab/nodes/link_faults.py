@@ -1,7 +1,5 @@
 """Manages the network faults injected between nodes, and between clients and nodes."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -1,7 +1,5 @@
 """Reads, rolls and cleans the logs of individual replicas, whether nodes run in threads or processes."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import CancelledError

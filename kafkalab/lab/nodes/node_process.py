@@ -3,8 +3,6 @@
 :class:`~kafkalab.lab.nodes.process_runner.ProcessRunner` starts this process and controls its node runner through RPC.
 """
 
-from __future__ import annotations
-
 import itertools
 import signal
 import sys

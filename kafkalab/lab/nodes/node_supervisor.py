@@ -4,8 +4,6 @@ This module reports only life cycle events, such as a node being started, paused
 themselves report how these events affect the cluster.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import signal

@@ -1,7 +1,5 @@
 """Runs a node in a separate process, so that the cluster can use all CPU cores. Nodes are killed with SIGKILL and paused with SIGSTOP."""
 
-from __future__ import annotations
-
 import logging
 import os
 import signal

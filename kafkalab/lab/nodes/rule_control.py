@@ -1,7 +1,5 @@
 """Manages the cluster's fault injection rules and the requests held by those rules."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The interface that :class:`LocalCluster` uses to control a node. The node may run in a thread or in a separate process."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Future
 from typing import TYPE_CHECKING, Any, Protocol

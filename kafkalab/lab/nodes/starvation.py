@@ -7,8 +7,6 @@ Busy nodes also delay the monitoring thread, but that does not count as starvati
 consume CPU time during the delay.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from typing import TYPE_CHECKING, Final
 

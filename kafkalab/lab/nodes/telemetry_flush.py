@@ -1,7 +1,5 @@
 """Collects the nodes' pending telemetry, so that a query sees everything that they have acknowledged."""
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The keys, users and ACLs that a Compose project gives its cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING

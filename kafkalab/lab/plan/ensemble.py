@@ -1,7 +1,5 @@
 """Options and configs for a cluster's ZooKeeper ensemble."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final

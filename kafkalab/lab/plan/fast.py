@@ -1,7 +1,5 @@
 """The broker configs of fast mode. None of them is a timeout, so a busy machine loses no healthy broker or member."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

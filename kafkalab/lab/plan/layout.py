@@ -7,8 +7,6 @@ The port option sets the port for broker 1, and the other brokers use consecutiv
 port and keeps it across restarts. To choose each node's id and ports individually, pass a list of :class:`NodeOptions`.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import os

@@ -10,8 +10,6 @@ If TLS, SASL or an authorizer is enabled, nodes and built-in clients connect thr
 TLS as well. The config can override these defaults by specifying other listeners.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Per-node options for clusters that do not use the default node ids and consecutive ports."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import count

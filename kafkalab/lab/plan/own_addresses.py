@@ -1,7 +1,5 @@
 """Determines this machine's network address without sending any packets."""
 
-from __future__ import annotations
-
 import os
 import socket
 import struct

@@ -1,7 +1,5 @@
 """Finds free ports and reserves the ports of stopped nodes."""
 
-from __future__ import annotations
-
 import errno
 import itertools
 import os

@@ -1,7 +1,5 @@
 """Determines which machines can connect to a cluster, and which addresses they use."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from types import MappingProxyType

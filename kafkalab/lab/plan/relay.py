@@ -1,7 +1,5 @@
 """What a cluster provides for the relays that replace its services in a Compose project."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Builds node configs from three layers: Kafka's defaults, a few adjustments for a local cluster, and the user's overrides."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path

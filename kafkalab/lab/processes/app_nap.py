@@ -2,8 +2,6 @@
 which can make broker sessions expire.
 """
 
-from __future__ import annotations
-
 import logging
 import sys
 

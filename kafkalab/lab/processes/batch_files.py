@@ -3,8 +3,6 @@
 Windows runs a batch file through cmd.exe, for which the usual quoting is not enough: it would run what follows an ``&`` as a command.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

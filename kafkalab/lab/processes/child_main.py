@@ -4,8 +4,6 @@ The garbage collector is tuned first. With the default thresholds, a tenth of th
 collection.
 """
 
-from __future__ import annotations
-
 import runpy
 import sys
 

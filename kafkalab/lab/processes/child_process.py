@@ -5,8 +5,6 @@ process's stderr. The child's end of the connection is implemented in :mod:`kafk
 child reads EOF and exits.
 """
 
-from __future__ import annotations
-
 import itertools
 import logging
 import os

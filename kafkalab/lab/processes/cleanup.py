@@ -1,7 +1,5 @@
 """Makes sure that programs and temporary directories do not outlive a process that is killed."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Translates a line for ``sh`` into one for cmd.exe. ``%NAME%`` keeps its Windows meaning, except in single quotes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final

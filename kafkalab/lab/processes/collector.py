@@ -1,7 +1,5 @@
 """Tunes Python's garbage collector for processes that run nodes."""
 
-from __future__ import annotations
-
 import atexit
 import gc
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Finds the file that a command name refers to."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -3,8 +3,6 @@
 Unpickling can run arbitrary code. That is acceptable here, because both ends are KafkaLab processes and the pipes are private.
 """
 
-from __future__ import annotations
-
 import copyreg
 import io
 import pickle

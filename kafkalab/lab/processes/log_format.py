@@ -1,7 +1,5 @@
 """Logging to stderr for KafkaLab and its child processes."""
 
-from __future__ import annotations
-
 import logging
 import os
 import queue

@@ -4,8 +4,6 @@ A desktop launcher has not read the shell's profile, which sets ``JAVA_HOME`` an
 first use, so a slow profile does not delay the window. ``os.environ`` keeps its values, because it configures KafkaLab itself.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import shlex

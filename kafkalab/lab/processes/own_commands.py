@@ -1,7 +1,5 @@
 """Finds the directory that holds this installation's ``kafkalab`` command and Kafka's tools."""
 
-from __future__ import annotations
-
 import sys
 import sysconfig
 import threading

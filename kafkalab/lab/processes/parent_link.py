@@ -1,7 +1,5 @@
 """The child side of RPC between processes. The parent side is :mod:`kafkalab.lab.processes.child_process`."""
 
-from __future__ import annotations
-
 import ctypes
 import logging
 import os

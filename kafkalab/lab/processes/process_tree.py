@@ -1,7 +1,5 @@
 """Runs an external command and manages it together with its child processes."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

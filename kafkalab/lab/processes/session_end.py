@@ -5,8 +5,6 @@ signal, and terminates the process as soon as the callback returns. For that rea
 has stopped.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections.abc import Callable, Iterator

@@ -3,8 +3,6 @@
 The line may also have Windows paths, so a backslash before an ordinary character stays, and so does a semicolon inside a word.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Runs a command line in the system's shell. On Windows, the most common syntax of ``sh`` works too."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping, Sequence
 from typing import Final

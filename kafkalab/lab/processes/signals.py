@@ -1,7 +1,5 @@
 """Receives signals on a dedicated thread."""
 
-from __future__ import annotations
-
 import signal
 import socket
 import threading

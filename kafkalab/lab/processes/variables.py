@@ -1,7 +1,5 @@
 """Separates the user's environment variables from KafkaLab's own."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Activates a project's Python virtual environment."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping

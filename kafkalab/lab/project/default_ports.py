@@ -1,7 +1,5 @@
 """Chooses the services' ports if the user has not set ``PORT``."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Mapping
 from types import MappingProxyType

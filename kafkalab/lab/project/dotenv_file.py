@@ -4,8 +4,6 @@ The syntax is that of Compose's env files. But the file is usually shared with f
 nothing stays in the value, and a line that they skip is not an error.
 """
 
-from __future__ import annotations
-
 import re
 from collections import ChainMap
 from collections.abc import Iterator, Mapping

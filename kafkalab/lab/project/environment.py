@@ -1,7 +1,5 @@
 """Builds the environment of a Procfile's service."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from typing import Final, NamedTuple

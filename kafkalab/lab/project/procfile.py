@@ -1,7 +1,5 @@
 """Reads a Procfile, the list of a project's commands that foreman, honcho and Heroku use."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path

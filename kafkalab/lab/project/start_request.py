@@ -1,7 +1,5 @@
 """The message with which ``kafkalab up`` asks an open window to start a project's services."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

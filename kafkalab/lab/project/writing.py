@@ -1,7 +1,5 @@
 """Turns the commands that a user has run from the app into a Procfile."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

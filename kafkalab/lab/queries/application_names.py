@@ -1,7 +1,5 @@
 """Finds the summaries that a user means by a name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from kafkalab.engine.telemetry.applications import ApplicationSummary

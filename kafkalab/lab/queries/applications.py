@@ -1,7 +1,5 @@
 """Cluster methods that return activity summaries for client applications."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Cluster methods for accessing findings (detected client problems)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import TYPE_CHECKING, Final
 
@@ -75,7 +73,7 @@ class ClientFindings(CapturedRequests):
         return " ".join(sentences)
 
     @query()
-    def requests_of(self, finding: Finding) -> Listing[Row]:
+    def requests_of(self, finding: Finding) -> Listing["Row"]:
         """Return the captured requests that a finding is based on, if they are still in the capture buffer."""
         check_types(CaptureRefused, Finding, finding=finding)
         captured = self.requests(connections=True)

@@ -1,7 +1,5 @@
 """The cluster method that compares the keys of a Kafka Streams join."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

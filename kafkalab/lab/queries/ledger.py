@@ -1,10 +1,10 @@
 """Cluster methods for accessing the ledger, which counts acknowledged, lost and duplicated records."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from kafkalab.analysis.ledger.statement import TopicLedger
+from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.telemetry.ledger import LedgerEntry
@@ -13,8 +13,6 @@ from kafkalab.lab.queries.findings import ClientFindings
 from kafkalab.lab.query import query
 
 if TYPE_CHECKING:
-    from kafkalab.analysis.ledger.statement import TopicLedger
-    from kafkalab.analysis.why.chain import Chain
     from kafkalab.analysis.why.history import EventHistory
     from kafkalab.engine.telemetry.voice import Voice
     from kafkalab.lab.watchers.ledger import LedgerWatch

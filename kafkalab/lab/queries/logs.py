@@ -1,14 +1,12 @@
 """Queries that read the log of a single replica."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.log.cells import Cells
+from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.lab.query import query
 
 if TYPE_CHECKING:
-    from kafkalab.engine.log.cells import Cells
-    from kafkalab.engine.log.pieces import LogPiece
     from kafkalab.lab.nodes.log_access import LogAccess
 
 

@@ -1,7 +1,5 @@
 """Cluster methods for accessing captured requests."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable
 from pathlib import Path
@@ -68,7 +66,7 @@ class CapturedRequests:
         app: str | None = None,
         where: str = "",
         connections: bool = False,
-    ) -> Listing[Row]:
+    ) -> Listing["Row"]:
         """Return the captured requests that match all arguments, oldest first, including requests still awaiting a response.
 
         :param api: an API name, such as ``Produce`` or ``zk.getData``.
@@ -118,7 +116,7 @@ class CapturedRequests:
             aliased.update(summary.name for summary in summaries.values() if claims.has_alias(summary.name, name))
         return summaries_named(name, summaries, others, aliased)
 
-    def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None, *, overwrite: bool = False) -> int:
+    def export_requests(self, path: str | os.PathLike[str], rows: Iterable["Row"] | None = None, *, overwrite: bool = False) -> int:
         """Export captured requests to a JSON Lines (``.jsonl``) or Wireshark (``.pcapng``) file, and return the number of rows written. By
         default, all rows are exported.
 

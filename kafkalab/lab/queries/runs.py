@@ -1,7 +1,5 @@
 """Cluster methods that return the programs that KafkaLab runs, and their output."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

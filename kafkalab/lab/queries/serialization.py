@@ -8,8 +8,6 @@ An object has a key for each field and for each public property, so every attrib
 renamed, because recordings store their names, so a property often provides the documented name. Properties are ignored in arguments.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 from collections.abc import Callable, Mapping
@@ -20,15 +18,12 @@ from typing import Annotated, Any, ClassVar, Final, Literal, NamedTuple, Union, 
 
 import msgspec
 
-from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount, TopicLedger
+from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
-from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.listing import Listing
-from kafkalab.engine.log.cells import Cells
-from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.ledger import LedgerEntry
@@ -37,11 +32,8 @@ from kafkalab.engine.telemetry.runs import Run
 from kafkalab.lab.command import Command, Settings
 from kafkalab.lab.nodes.rule_control import AddedRule
 from kafkalab.lab.query import Query
-from kafkalab.lab.snapshot import ClusterSnapshot, GroupSnapshot, TopicSnapshot
 
-_DEFERRED_TYPES: Final = {
-    cls.__name__: cls for cls in (Cells, Chain, ClusterSnapshot, GroupSnapshot, LogPiece, Row, TopicLedger, TopicSnapshot)
-}
+_DEFERRED_TYPES: Final = {"Row": Row}
 """The types that query modules import only under ``TYPE_CHECKING``, to keep the app's startup fast."""
 
 TIMEOUT_S_MAX: Final = 600

@@ -1,7 +1,5 @@
 """Queries that describe the cluster's state or wait until it reaches a given state."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -16,11 +14,11 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.nodes.rule_control import WAIT_TIMEOUT_S, RuleControl, check_timeout, too_few_hits
 from kafkalab.lab.queries.applications import status_sentence
 from kafkalab.lab.query import query
+from kafkalab.lab.snapshot import ClusterSnapshot, GroupSnapshot
 
 if TYPE_CHECKING:
     from kafkalab.lab.nodes.log_access import LogAccess
     from kafkalab.lab.nodes.node_supervisor import NodeSupervisor
-    from kafkalab.lab.snapshot import ClusterSnapshot, GroupSnapshot
     from kafkalab.lab.watchers.findings import FindingsWatch
 
 READY_TIMEOUT_S: Final = 60.0

@@ -1,7 +1,5 @@
 """The cluster method that returns the steps of an application."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.stepping import Steps
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.commands.stepping import SteppingCommands

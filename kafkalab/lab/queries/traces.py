@@ -1,7 +1,5 @@
 """Cluster methods that trace a value or a record across topics."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Protocol

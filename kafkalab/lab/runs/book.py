@@ -1,7 +1,5 @@
 """Keeps the runs that runners report, publishes them as telemetry, and passes requests back to the runners."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 import time

@@ -1,7 +1,5 @@
 """The environment variables that tell a program where its cluster is."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple

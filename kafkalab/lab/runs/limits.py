@@ -1,7 +1,5 @@
 """Limits the size of a runner's report, and the range of its numbers. Any client of the control API can send one."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Marks the secrets in a runner's reports, so that the process that saves the output can mask them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalab.engine.common.known_secrets import KnownSecrets

@@ -1,7 +1,5 @@
 """Finds the runs that a user means by a name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from kafkalab.engine.common.texts import translatable

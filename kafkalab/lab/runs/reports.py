@@ -1,7 +1,5 @@
 """The messages between a runner and its cluster. The runner sends a report, and the reply has the cluster's requests."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 from kafkalab.engine.telemetry.evidence import PrintedException, StackSample

@@ -3,8 +3,6 @@
 The paths come from the program's output, so they are untrusted.
 """
 
-from __future__ import annotations
-
 import codecs
 import io
 import os

@@ -1,7 +1,5 @@
 """The thread that notices when a runner has gone silent, or a process of a run has connected."""
 
-from __future__ import annotations
-
 import threading
 from pathlib import Path
 from typing import Final

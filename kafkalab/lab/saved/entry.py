@@ -1,7 +1,5 @@
 """Defines a saved cluster entry and the format of the file that stores it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from dataclasses import dataclass, field, fields, replace

@@ -1,7 +1,5 @@
 """Functions for copying and deleting a cluster's data directory, and for measuring its size."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Callable, Collection, Iterator

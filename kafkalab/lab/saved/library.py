@@ -4,8 +4,6 @@ Each entry is stored in its own file, and an update replaces the whole file. Thi
 It also means that a corrupt file affects only one entry.
 """
 
-from __future__ import annotations
-
 import hashlib
 import itertools
 import os

@@ -1,7 +1,5 @@
 """Locates the app's settings file, and reads the preferences that also apply without a window."""
 
-from __future__ import annotations
-
 from configparser import ConfigParser
 from configparser import Error as ConfigError
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Option presets for new clusters."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Chooses the directory and the port of a project's own cluster."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

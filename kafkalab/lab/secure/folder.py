@@ -1,7 +1,5 @@
 """Manages the directory that holds a cluster's keys and passwords. Only the user who owns the directory can access it."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from contextlib import suppress

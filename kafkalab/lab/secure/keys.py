@@ -1,7 +1,5 @@
 """Creates and renews the files in a cluster's security directory."""
 
-from __future__ import annotations
-
 import itertools
 import logging
 import os

@@ -4,8 +4,6 @@ KafkaLab's own clients connect through an additional loopback listener that requ
 do not need the user's credentials or an unsecured port.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable, Mapping
 from pathlib import Path

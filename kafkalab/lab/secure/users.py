@@ -1,7 +1,5 @@
 """Creates the users' SCRAM credentials and ACLs on a running cluster."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Mapping, Sequence
 from functools import partial

@@ -7,8 +7,6 @@ If the config has ``zookeeper.connect`` but no ``process.roles``, the node runs 
 broker formats its own directories.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Mapping, Sequence

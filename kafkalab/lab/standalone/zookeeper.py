@@ -1,7 +1,5 @@
 """Starts a single ZooKeeper server from its ``zookeeper.properties`` or ``zoo.cfg``, as Apache ZooKeeper does."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Mapping

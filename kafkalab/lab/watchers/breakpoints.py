@@ -1,7 +1,5 @@
 """The thread that publishes the states of client processes, and tells the brokers whose timeouts to hold."""
 
-from __future__ import annotations
-
 import threading
 from concurrent.futures import CancelledError
 from contextlib import suppress

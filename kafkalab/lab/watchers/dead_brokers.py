@@ -1,7 +1,5 @@
 """In fast mode, tells the KRaft controller which brokers are down, so that it does not wait for their sessions to expire."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Mapping
 from concurrent.futures import CancelledError

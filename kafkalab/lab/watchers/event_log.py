@@ -1,7 +1,5 @@
 """Logs every cluster event in English, with the same wording as the UI's timeline."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """Removes group members whose process has exited, so that a restarted consumer does not wait for its predecessor's session to expire."""
 
-from __future__ import annotations
-
 import threading
 import time
 from concurrent.futures import CancelledError

@@ -1,7 +1,5 @@
 """The thread that detects client problems (findings) and keeps the application summaries up to date."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -1,7 +1,5 @@
 """The thread that updates a cluster's ledger, which tracks record delivery. The thread sleeps until a broker reports client activity."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

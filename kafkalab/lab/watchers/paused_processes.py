@@ -1,7 +1,5 @@
 """Decides which client processes are paused, and which members and producers the brokers should hold for them."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from dataclasses import dataclass, field

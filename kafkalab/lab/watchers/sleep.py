@@ -1,7 +1,5 @@
 """Keeps the running clock going for a cluster, and reports when the computer has slept or its clock was set back."""
 
-from __future__ import annotations
-
 import time
 from contextlib import AbstractContextManager
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Samples the stacks of stalled applications."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections import deque

@@ -4,8 +4,6 @@ On Unix, the first attach sends SIGQUIT. That ends a process that is not a JVM, 
 threads to its own output. A process is therefore sampled only if neither can happen.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import stat

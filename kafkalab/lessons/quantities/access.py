@@ -1,7 +1,5 @@
 """Provides lessons with a secure cluster's ACLs and client config files."""
 
-from __future__ import annotations
-
 from kafkalab.client.acls import describe_acls
 from kafkalab.client.login import USERS, Login
 from kafkalab.engine.common.acls import Acl

@@ -1,7 +1,5 @@
 """Provides lessons with information about requests, events and findings (detected client problems)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import fields
 from fnmatch import fnmatchcase

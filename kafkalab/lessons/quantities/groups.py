@@ -1,7 +1,5 @@
 """Provides lessons with information about consumer groups and share groups."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.offset_lag import offset_lag

@@ -1,7 +1,5 @@
 """Provides lessons with information about Connect workers, their files, and word count applications."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.java import JavaProgramKey, JavaState
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.facts import Facts

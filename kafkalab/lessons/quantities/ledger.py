@@ -1,7 +1,5 @@
 """Values that lessons can read from the ledger, such as the number of lost or duplicated records."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, LedgerLevel
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity

@@ -1,7 +1,5 @@
 """Provides lessons with information about the network link between two nodes."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.levels import LinksKey, LinkState
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity

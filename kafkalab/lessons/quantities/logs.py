@@ -1,7 +1,5 @@
 """Provides lessons with information about a partition's replicas and the leader's log files."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import ReplicaKey, SegmentsKey
 from kafkalab.lessons.facts import Facts

@@ -1,7 +1,5 @@
 """Provides lessons with information about nodes, the controller quorum and network links."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import LinksKey
 from kafkalab.lab.snapshot import NodeSnapshot

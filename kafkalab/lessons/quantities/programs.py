@@ -1,7 +1,5 @@
 """Provides lessons with information about the built-in producers and consumers."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Final

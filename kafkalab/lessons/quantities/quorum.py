@@ -1,7 +1,5 @@
 """Provides lessons with information about the controller quorum and its elections."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.events import QuorumLeaderElected, VoteAnswered
 from kafkalab.engine.telemetry.levels import QuorumKey, QuorumLevel
 from kafkalab.lessons.facts import Facts

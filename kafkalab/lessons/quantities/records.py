@@ -1,7 +1,5 @@
 """Provides lessons with information about the records in a log. It reads records the same way the Records tab does."""
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from collections.abc import Callable, Mapping

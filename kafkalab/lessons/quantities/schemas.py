@@ -1,7 +1,5 @@
 """Provides lessons with the registry's subjects, and with records as an Avro consumer reads them."""
 
-from __future__ import annotations
-
 import io
 import json
 from typing import Any, Final

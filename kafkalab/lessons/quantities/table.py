@@ -2,8 +2,6 @@
 computes its value from a cluster snapshot.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Provides lessons with information about topics, partitions and their logs."""
 
-from __future__ import annotations
-
 from kafkalab.client.configs import topic_values
 from kafkalab.engine.common.config.topic_definitions import ZOOKEEPER_TOPIC_CONFIGS
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """Provides lessons with information about a ZooKeeper ensemble, the migration to KRaft, and controller failover in either metadata mode."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

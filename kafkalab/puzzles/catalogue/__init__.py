@@ -1,7 +1,5 @@
 """The built-in puzzles. Listing them does not load the engine."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.puzzles.catalogue import billing, replication, sending

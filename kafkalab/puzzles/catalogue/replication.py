@@ -1,7 +1,5 @@
 """The puzzles about replicas and elections."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The puzzles about a producer's retries."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

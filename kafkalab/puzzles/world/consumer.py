@@ -1,7 +1,5 @@
 """A model of a consumer that bills orders. It assigns the partition to itself, so a restart does not wait for a rebalance."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.protocol.apis import ApiKey

@@ -1,7 +1,5 @@
 """Decodes the frames between clients and brokers, and recognizes those that concern an order."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Runs a puzzle's cluster in the simulator, one move at a time. The same moves always lead to the same position."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Holds messages on their connections until the learner delivers or drops them."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Collection
 from typing import NamedTuple

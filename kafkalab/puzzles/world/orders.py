@@ -1,7 +1,5 @@
 """The topic of the puzzles, and its records."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition

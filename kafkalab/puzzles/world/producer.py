@@ -1,7 +1,5 @@
 """A model of a producer. It has no timers: its retry backoff ends between two moves."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Final
 

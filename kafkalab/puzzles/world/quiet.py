@@ -1,7 +1,5 @@
 """Keeps a puzzle's simulated nodes out of the log, where they would be mistaken for the user's cluster."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Converts table rows to JSON objects, and detects columns whose data type is ambiguous."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import lru_cache

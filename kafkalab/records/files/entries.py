@@ -1,7 +1,5 @@
 """Splits a text file into entries: lines, JSON documents, or the rows of a table."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Exports records to a file losslessly, so that importing the file reproduces the same bytes."""
 
-from __future__ import annotations
-
 import base64
 import csv
 import re

@@ -1,7 +1,5 @@
 """Builds records from JSON objects or CSV rows. Recognizes the field names used by KafkaLab, kcat and other tools."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Collection, Mapping

@@ -1,7 +1,5 @@
 """Checks whether a file's records fit a topic's partitioning and schemas. The topic would accept them, but its consumers might not."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Escapes CSV cells so that spreadsheets do not evaluate them as formulas. The escaping is reversed on import."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

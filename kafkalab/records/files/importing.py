@@ -4,8 +4,6 @@ The file is read up to three times: to detect its layout, to validate the record
 If the options leave something ambiguous, it reports the ambiguity in the :class:`Survey`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Generator, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Detects whether a file contains full records (key and value) or only values, by examining every entry in the file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import lru_cache

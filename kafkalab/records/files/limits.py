@@ -1,7 +1,5 @@
 """Checks records against a topic's limits. An import checks every record before producing any, because writes cannot be undone."""
 
-from __future__ import annotations
-
 import time
 from dataclasses import dataclass, field
 from typing import Final, Self

@@ -1,7 +1,5 @@
 """Import options, and the results of inspecting a file."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path

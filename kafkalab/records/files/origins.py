@@ -4,8 +4,6 @@ Each entry is converted to use the same fields as KafkaLab's own exports. If the
 rejected with an error that names the tool.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from enum import StrEnum

@@ -4,8 +4,6 @@ Each line is a value, byte for byte, because a sample may be malformed on purpos
 parsed, since their lines make no sense as values.
 """
 
-from __future__ import annotations
-
 import re
 import tempfile
 from contextlib import suppress

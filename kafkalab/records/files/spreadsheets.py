@@ -1,7 +1,5 @@
 """Protects exported CSV cells from automatic conversion by spreadsheets, and detects such conversions on import."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

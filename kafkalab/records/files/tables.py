@@ -1,7 +1,5 @@
 """Reads the rows of a delimited text file. Detects the delimiter and the header, and reports any ambiguities."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Encodes and decodes keys and values. Supports text, JSON, integers, hex and schema-based formats."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.compat.names import deprecated_names

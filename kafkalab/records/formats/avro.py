@@ -1,7 +1,5 @@
 """Encodes and decodes individual records in Avro's binary format."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Converts Avro logical types to and from readable, editable text without losing precision."""
 
-from __future__ import annotations
-
 import math
 import re
 from datetime import UTC, date, datetime, time, timedelta

@@ -4,8 +4,6 @@ A schema may contain comments, use non-ASCII letters in names, and refer to a ty
 defaults are tolerated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from typing import Any, Final, NamedTuple

@@ -6,8 +6,6 @@ fastavro is not used, because it is unsafe for untrusted input. Its compiled rea
 of input can make it build an arbitrarily long array. It also does not report which union branch it read.
 """
 
-from __future__ import annotations
-
 import math
 import struct
 from abc import ABC, abstractmethod

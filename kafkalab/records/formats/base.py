@@ -1,7 +1,5 @@
 """Base types for formats: format selection, decoded results and errors."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple

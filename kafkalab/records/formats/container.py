@@ -3,8 +3,6 @@
 fastavro's container reader is not used, because it limits neither a block's decompressed size nor its declared record count.
 """
 
-from __future__ import annotations
-
 import mmap
 import zlib
 from functools import lru_cache

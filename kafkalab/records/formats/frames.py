@@ -1,7 +1,5 @@
 """Handles the wire format headers that serializers prepend to a payload to identify its schema."""
 
-from __future__ import annotations
-
 import zlib
 from enum import StrEnum
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ Validation uses the jsonschema library. The handler for each schema keyword is w
 replaced entirely, because they use floats, use Python's regular expressions or take quadratic time.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextvars import ContextVar

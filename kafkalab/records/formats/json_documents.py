@@ -1,7 +1,5 @@
 """A JSON Schema and the schemas that it refers to. References are never fetched from the network."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from copy import deepcopy

@@ -2,8 +2,6 @@
 candidate is used.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from decimal import Decimal

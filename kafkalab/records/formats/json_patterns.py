@@ -3,8 +3,6 @@
 Python's regex engine can backtrack for hours while holding the GIL, which freezes the UI.
 """
 
-from __future__ import annotations
-
 import math
 import re
 import string

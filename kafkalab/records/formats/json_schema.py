@@ -1,7 +1,5 @@
 """The format for JSON data that is validated against a JSON Schema."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress

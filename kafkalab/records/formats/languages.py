@@ -1,7 +1,5 @@
 """Selects the Avro, Protobuf or JSON Schema implementation for a schema. Each implementation's libraries are imported on first use."""
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Mapping
 from pathlib import Path

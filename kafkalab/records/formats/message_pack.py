@@ -1,7 +1,5 @@
 """MessagePack, displayed and edited as JSON."""
 
-from __future__ import annotations
-
 import base64
 import math
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Creates the :class:`Format` for a :class:`FormatChoice`."""
 
-from __future__ import annotations
-
 import threading
 from abc import abstractmethod
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Schemaless formats and their auto-detection."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, Final
 

@@ -4,8 +4,6 @@ protoc runs in a separate process, so a crash or a slow compile affects only one
 names, because the original import names are untrusted and may not be safe or valid paths.
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Decodes Protobuf without a schema. Fields are identified by number, as in ``protoc --decode_raw``."""
 
-from __future__ import annotations
-
 import base64
 import re
 import struct

@@ -5,8 +5,6 @@ only as floats. This module instead displays the raw value of any field that can
 encoding.
 """
 
-from __future__ import annotations
-
 import base64
 import math
 import re

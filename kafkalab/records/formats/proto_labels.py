@@ -1,7 +1,5 @@
 """Reads the label of a field descriptor. Protobuf 5 has only ``label``, and Protobuf 7 has only ``is_repeated`` and ``is_required``."""
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from google.protobuf.descriptor import FieldDescriptor as Field

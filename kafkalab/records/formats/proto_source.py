@@ -2,8 +2,6 @@
 available.
 """
 
-from __future__ import annotations
-
 import re
 from array import array
 from collections.abc import Mapping

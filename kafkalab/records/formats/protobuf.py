@@ -1,7 +1,5 @@
 """Protobuf schemas, from ``.proto`` source or a descriptor set."""
 
-from __future__ import annotations
-
 import base64
 import importlib
 import os

@@ -1,7 +1,5 @@
 """Carries Python's dates, times, UUIDs and bytes to a schema, although formats take their input as JSON text."""
 
-from __future__ import annotations
-
 import base64
 from datetime import UTC, date, datetime, time
 from typing import Any, Self

@@ -1,7 +1,5 @@
 """Detects binary formats that can be displayed without a schema. Their libraries are imported on first use."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Decodes records with the schemas that a recording holds, in place of a schema registry."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 

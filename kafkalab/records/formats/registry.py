@@ -1,7 +1,5 @@
 """A client for Confluent's schema registry REST API. Encoding and decoding records never registers or changes a schema."""
 
-from __future__ import annotations
-
 import base64
 import http.client
 import json

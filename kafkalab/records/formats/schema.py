@@ -1,7 +1,5 @@
 """Code that the Avro, Protobuf and JSON Schema formats share. It handles schema files and the schema registry wire format."""
 
-from __future__ import annotations
-
 import re
 from abc import ABC, abstractmethod
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The formats of Kafka Streams' windowed keys, buffer entries and subscriptions, which are shown as JSON."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from typing import Any, Final

@@ -3,8 +3,6 @@
 Each function returns None for bytes that do not have its layout. All numbers are big-endian, and all times are event times.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 from typing import Final, NamedTuple

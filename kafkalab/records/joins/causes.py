@@ -1,7 +1,5 @@
 """Chooses the main reason why a join's records find no partner, and decides whether it is certain."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Chooses the joins to compare, and reads their topics."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Looks up each key of a join's left topic in its right topic."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import Final, NamedTuple, get_args

@@ -1,7 +1,5 @@
 """Reads the latest committed records of a topic into an index of its keys."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import islice

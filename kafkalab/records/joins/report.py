@@ -1,7 +1,5 @@
 """Builds the result for one join: its rows, and the notes on what the comparison cannot tell."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

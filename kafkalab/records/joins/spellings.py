@@ -1,7 +1,5 @@
 """Decodes keys, and recognizes the same id in different serializations."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Measures how far apart the records of one key are in the two inputs of a windowed join."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """Parses fetched bytes into records. Record positions are found first, and record objects are built only on demand."""
 
-from __future__ import annotations
-
 import struct
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

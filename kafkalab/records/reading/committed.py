@@ -1,7 +1,5 @@
 """Reads past an open transaction, where a ``read_committed`` consumer has to wait."""
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from typing import Final

@@ -1,7 +1,5 @@
 """Counts the dead letters in a topic by error."""
 
-from __future__ import annotations
-
 import threading
 from collections import Counter
 from typing import Final

@@ -1,7 +1,5 @@
 """The result list of a query for the latest value of each key."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import replace

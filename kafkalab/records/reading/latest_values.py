@@ -1,7 +1,5 @@
 """Keeps one row for the latest value of each key in a compacted topic."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from hashlib import blake2b

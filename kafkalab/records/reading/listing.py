@@ -2,8 +2,6 @@
 the top.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """Reads record batches, from a topic's partition leaders, the metadata log files or a recording."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager

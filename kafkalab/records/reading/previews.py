@@ -1,7 +1,5 @@
 """Truncates records for display in the table and the detail pane, so that large records do not slow down the UI."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Data types that describe a record query and its progress."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum, auto

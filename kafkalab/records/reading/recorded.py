@@ -1,7 +1,5 @@
 """Reads the record batches that a recording's captured requests contain."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Collection, Mapping
 

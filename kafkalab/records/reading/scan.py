@@ -1,7 +1,5 @@
 """Scans a topic's offset ranges forward or backward. It also counts the offsets that have no record because of compaction or deletion."""
 
-from __future__ import annotations
-
 import heapq
 from collections import deque
 from collections.abc import Iterator, Mapping

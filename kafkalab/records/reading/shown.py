@@ -1,7 +1,5 @@
 """The record data sent to the UI: table rows and detail pane content."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.records.record import ListedRecord, Standing

@@ -2,8 +2,6 @@
 broker stops.
 """
 
-from __future__ import annotations
-
 import marshal
 import tempfile
 import threading

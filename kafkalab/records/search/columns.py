@@ -1,7 +1,5 @@
 """Reads one field from many records at a time, on demand. This is several times faster than building an object for each record."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cached_property
 from importlib.util import find_spec

@@ -3,8 +3,6 @@
 Times and durations are represented in nanoseconds, which is the highest precision found in record data.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable

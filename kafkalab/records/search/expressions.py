@@ -4,8 +4,6 @@ The jmespath library parses a literal such as `0.1` as a float, and its function
 behaviors.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from decimal import ROUND_CEILING, ROUND_FLOOR, Decimal, localcontext

@@ -1,7 +1,5 @@
 """Evaluates the left side of a comparison, such as ``value.items[0].sku``, on a record."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from functools import partial

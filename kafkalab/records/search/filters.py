@@ -4,8 +4,6 @@ Where possible, two quick checks are also built to rule out records before they 
 whole batches at a time.
 """
 
-from __future__ import annotations
-
 import operator
 import re
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Extracts a single field from each of many JSON objects. The other fields are validated but not deserialized."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from operator import attrgetter

@@ -3,8 +3,6 @@
 The latest records raise a suspicion. It is reported only if no record in the whole topic refutes it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress

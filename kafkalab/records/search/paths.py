@@ -1,7 +1,5 @@
 """Follows the paths in a filter through decoded data, and finds the path that was probably meant."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterator, Sequence

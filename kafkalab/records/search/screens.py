@@ -5,8 +5,6 @@ A screen is slower than a *sieve*, which only scans raw bytes for possible match
 definitely matches, so it works for negated conditions too.
 """
 
-from __future__ import annotations
-
 import operator
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence

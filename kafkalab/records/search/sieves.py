@@ -4,8 +4,6 @@ parsed.
 A sieve may report false positives, but it must report at least one position inside every matching record.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -3,8 +3,6 @@
 The left side of a comparison is a JMESPath expression. No part of a filter can access Python objects.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 The app's search box does not use these checks, because the user sees its results. A test that asserts on an empty result does not.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Tells whether a filter's result depends on a key or value that cannot be decoded."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Final

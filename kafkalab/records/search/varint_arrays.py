@@ -1,7 +1,5 @@
 """Vectorized varint decoding: reads one varint from each of many records."""
 
-from __future__ import annotations
-
 import numpy as np
 from numpy.typing import NDArray
 

@@ -1,7 +1,5 @@
 """Picks what a stepping application has done from the cluster's telemetry."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from kafkalab.analysis.stepping.history import StepHistory

@@ -1,7 +1,5 @@
 """Follows where a stepping application stands in each partition, and which offsets its gate has opened."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterable
 from typing import Final, NamedTuple

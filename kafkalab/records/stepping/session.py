@@ -1,7 +1,5 @@
 """The state of one application that is stepping: what waits for it, what it has received, and where it should break."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Container, Iterable, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Runs the sessions of a cluster's stepping applications, in one thread that exists only while there are any."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

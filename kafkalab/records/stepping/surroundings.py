@@ -1,7 +1,5 @@
 """Finds a stepping application's connections, groups and runs in the cluster's gauges."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 

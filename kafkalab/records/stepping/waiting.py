@@ -1,7 +1,5 @@
 """Reads the records that wait for a step, oldest first."""
 
-from __future__ import annotations
-
 import heapq
 import time
 from collections.abc import Callable, Iterator, Mapping

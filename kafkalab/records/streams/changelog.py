@@ -1,7 +1,5 @@
 """Follows the end of a changelog, and keeps the latest committed record of each key."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Decodes the metadata that Kafka Streams commits with each offset."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Mapping
 from types import MappingProxyType

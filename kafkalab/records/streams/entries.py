@@ -1,7 +1,5 @@
 """Turns the records of a changelog partition into a store's entries, and says which of them are held or released."""
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Collects what the telemetry says about a Streams application, for the app and for the cluster's own query."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 
 from kafkalab.analysis.joins.inputs import changelogs_of

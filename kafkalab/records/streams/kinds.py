@@ -1,7 +1,5 @@
 """Infers the kind of a state store, which Kafka Streams does not report, from its changelog."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The cluster method that describes the state stores of a Kafka Streams application."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final
@@ -35,7 +33,7 @@ class StoreQueries(RecordExchange):
         window_size_ms: int | None = None,
         limit: int = ENTRIES_DEFAULT,
         timeout: float = TIMEOUT_S,
-    ) -> list[Store]:
+    ) -> list["Store"]:
         """Read the state stores of a Kafka Streams application from their changelogs, and say what each is waiting for.
 
         :param store: the name of one store. By default, all are read.

@@ -1,7 +1,5 @@
 """Reads an application's commits and changelogs, and describes its stores. A later call reads only what is new."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache

@@ -3,8 +3,6 @@
 The classic protocol declares none of this. Where the evidence fits several stores, it is given to none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import islice
 from typing import Final

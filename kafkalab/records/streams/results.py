@@ -1,7 +1,5 @@
 """What is asked about an application's state stores, and the answer. Times are event times, unless a field says otherwise."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Keeps the connection and the changelogs of the store that the app shows, between its requests."""
 
-from __future__ import annotations
-
 import threading
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Decodes the application's own keys and values in a store to short texts."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import replace
 from functools import lru_cache

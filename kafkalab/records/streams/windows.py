@@ -1,7 +1,5 @@
 """Finds the size and the grace period of a store's windows, which its keys do not contain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.engine.telemetry.drops import ExpiredWindow

@@ -1,7 +1,5 @@
 """The sentences about a store, for the app and the terminal."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator, Sequence

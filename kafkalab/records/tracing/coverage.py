@@ -1,7 +1,5 @@
 """Reads the partitions of all topics for a trace, and keeps track of what has been searched and what could not be read."""
 
-from __future__ import annotations
-
 import time
 from abc import ABC, abstractmethod
 from collections import Counter

@@ -1,7 +1,5 @@
 """Reads the whole records of a trace, and finds the other values in them that are worth tracing."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Extracts the fields from which the preview of a traced record is chosen."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Connects the dead letters of a trace with their originals."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.records.record import ListedRecord

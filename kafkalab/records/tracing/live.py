@@ -1,7 +1,5 @@
 """Runs a trace on its own thread, and keeps it up to date until it is closed."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """Finds a traced value in the records of one topic."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial, reduce

@@ -4,8 +4,6 @@ The position alone proves nothing: the topic may have been recreated, the log tr
 Different bytes prove nothing either, because a consumer may serialize the record again, or wrap it.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """Fetches from many partitions with one request for each broker, so that a search does not pay a round trip for each partition."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Limits how much of a large cluster a trace reads."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 _HOUR_MS: Final = 3_600_000

@@ -1,7 +1,5 @@
 """Searches all topics for the records of a trace. Each round reads only what earlier rounds have not read."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Reads the timestamps of the records at many positions, with few requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import Final

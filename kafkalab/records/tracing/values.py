@@ -1,7 +1,5 @@
 """Decides whether a text holds a traced value as a whole, and which bytes can stand for that value in a record."""
 
-from __future__ import annotations
-
 import base64
 import re
 from contextlib import suppress

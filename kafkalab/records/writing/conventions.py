@@ -3,8 +3,6 @@
 The evidence is the topic's latest records, so this also works on an attached cluster and without request capture.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

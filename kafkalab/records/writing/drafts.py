@@ -1,7 +1,5 @@
 """Generates records from a draft, which holds the key, value and headers that the user entered."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import count

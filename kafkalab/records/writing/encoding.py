@@ -1,7 +1,5 @@
 """Encodes the keys, values and headers of a record whose format the user has left to the topic, or has given by name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace

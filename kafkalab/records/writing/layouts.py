@@ -3,8 +3,6 @@
 A key in another layout has other bytes, so it would go to another partition, and compaction would treat it as another key.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Reads what a topic already holds of the records that are about to be resent: their originals, and earlier copies."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Tells a write that failed from a write that may have happened."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds out what an old record would overwrite if it were sent to a compacted topic, where it becomes the latest value of its key."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Final, Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Chooses the partition for records that have no key."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Sequence
 from typing import Final, Protocol

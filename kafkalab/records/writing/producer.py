@@ -4,8 +4,6 @@ The producer state survives reconnects. After a failure or cancellation, the sam
 record is stored twice. Standard client libraries lose that guarantee when a record's delivery timeout expires.
 """
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable

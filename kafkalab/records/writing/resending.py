@@ -1,7 +1,5 @@
 """Sends selected records to a topic, and dead letters back to where they failed. The selected records are never changed or deleted."""
 
-from __future__ import annotations
-
 import heapq
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence

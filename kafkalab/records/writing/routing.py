@@ -1,7 +1,5 @@
 """Chooses the partition for a record that is resent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalab.analysis.dead_letters import Origin

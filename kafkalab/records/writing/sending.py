@@ -1,7 +1,5 @@
 """Sends a stream of records at a given rate. Sending can be interrupted and resumed."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Generator
 from typing import TYPE_CHECKING, Final

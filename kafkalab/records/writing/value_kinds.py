@@ -1,7 +1,5 @@
 """Tells whether a value looks like a topic's other values. A consumer can seldom read more than one kind."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from enum import Enum

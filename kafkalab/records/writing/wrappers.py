@@ -4,8 +4,6 @@ There is no standard for such wrappers, but their fields have similar names: ``o
 and ``originalTopic``.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Iterator, Mapping

@@ -3,8 +3,6 @@
 Everything here is thread-safe. Parsing and comparing can take a noticeable time, so do not call them on an event loop.
 """
 
-from __future__ import annotations
-
 from kafkalab.registry.schemas.base import SCHEMA_CHARACTERS_MAX, InvalidSchema, ParsedSchema, SchemaType
 from kafkalab.registry.schemas.comparison import Direction, Incompatibility
 from kafkalab.registry.schemas.levels import CompatibilityLevel, check_compatibility

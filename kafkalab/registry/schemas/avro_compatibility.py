@@ -4,8 +4,6 @@ The library decides whether two types are compatible. However, its errors give p
 unions. This module therefore descends into each pair of incompatible types to find the field that causes the failure.
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import Any, Final
 

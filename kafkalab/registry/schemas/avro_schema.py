@@ -3,8 +3,6 @@
 Parsing tolerates invalid defaults and namespaces, because stored and imported schemas can have them.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -3,8 +3,6 @@
 As in Avro's Java library, the default of a union can match any branch, and any string is a valid default for an enum or a fixed type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The types and limits that all schema languages share."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from enum import StrEnum
 from typing import ClassVar, Final, Self

@@ -1,7 +1,5 @@
 """Collects the incompatibilities between two schemas, and limits the work spent on finding them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final

@@ -1,7 +1,5 @@
 """Resolves ``$dynamicRef`` and ``$recursiveRef``, whose targets depend on the schema resources that lead to them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, Final
 

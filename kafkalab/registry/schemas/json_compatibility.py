@@ -6,8 +6,6 @@ has a default, the branches of a ``oneOf`` may overlap, and ``format`` is an ann
 to an open object, removing properties from a closed object, and closing an object.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Final, TypeVar

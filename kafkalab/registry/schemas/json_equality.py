@@ -1,7 +1,5 @@
 """Finds the subschemas that are identical once references are resolved and annotations are removed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable
 from typing import Any, Final
 

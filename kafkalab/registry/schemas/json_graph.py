@@ -1,7 +1,5 @@
 """Converts a JSON schema of any draft into a graph in which references are resolved and each constraint has a single canonical form."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from decimal import Decimal

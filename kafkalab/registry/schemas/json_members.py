@@ -1,7 +1,5 @@
 """Finds the subschemas that apply to a property of an object or to an item of an array."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Validates JSON schemas and writes their canonical and normalized forms."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final, Self
 

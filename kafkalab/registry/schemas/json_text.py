@@ -1,7 +1,5 @@
 """Parses the JSON text of Avro schemas and JSON schemas."""
 
-from __future__ import annotations
-
 import re
 from itertools import accumulate
 from typing import Any, Final

@@ -3,8 +3,6 @@
 Where Confluent Schema Registry has an error type for a change, the problem's kind is that type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from typing import Any, NamedTuple

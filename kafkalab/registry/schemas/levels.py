@@ -1,7 +1,5 @@
 """Defines the compatibility levels, and checks a new schema against the subject's earlier versions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import StrEnum
 from itertools import islice

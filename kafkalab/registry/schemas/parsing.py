@@ -1,7 +1,5 @@
 """Selects the parser for a schema. The libraries for each schema language are imported on first use."""
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Mapping
 from typing import Final

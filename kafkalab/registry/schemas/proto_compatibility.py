@@ -1,7 +1,5 @@
 """Checks Protobuf compatibility. Messages are matched by their name within the package, and fields by number."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

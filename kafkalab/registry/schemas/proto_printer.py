@@ -4,8 +4,6 @@ The order of the messages is preserved, because a record identifies its message 
 come from an untrusted source. This module therefore validates the names, and protoc validates everything else when it compiles the output.
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence

@@ -4,8 +4,6 @@ Java clients send a schema as source text, whereas most other clients send descr
 as text, so they produce the same canonical text.
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Mapping
 from importlib.util import find_spec

@@ -1,7 +1,5 @@
 """Runs a ``docker`` command in the background, and passes its output on."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Reports one container's state and output, across restarts and rebuilds."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """What the runs of containers and relays share: a reporter, and requests that become ``docker`` commands."""
 
-from __future__ import annotations
-
 import queue
 import threading
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 Only the events tell a stop from a crash, and give the exit status of a container that has already been restarted or removed.
 """
 
-from __future__ import annotations
-
 import json
 from collections import deque
 from collections.abc import Callable

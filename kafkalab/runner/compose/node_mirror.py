@@ -1,7 +1,5 @@
 """Does to a node what the user has done to its container."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections import deque

@@ -1,7 +1,5 @@
 """Works out from Compose's output how far each service has come, and why a command has failed."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Mapping, Sequence

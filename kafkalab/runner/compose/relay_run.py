@@ -1,7 +1,5 @@
 """Reports a project's relays as one run. It fails while a relay is lost, and starting it restores them."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final

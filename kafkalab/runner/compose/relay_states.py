@@ -4,8 +4,6 @@
 counts once it has lasted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final, Literal
 

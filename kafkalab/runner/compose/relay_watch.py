@@ -1,7 +1,5 @@
 """Keeps the cluster's nodes in step with the containers that stand for them."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Finds the secrets that a Compose project gives to a service."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

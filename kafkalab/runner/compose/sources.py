@@ -1,7 +1,5 @@
 """Finds the project's source file for a path inside a container."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Runs ``docker compose up`` with the override, and stops the services that it started."""
 
-from __future__ import annotations
-
 import itertools
 import logging
 import os

@@ -1,7 +1,5 @@
 """Keeps the runs of a project's containers and relays up to date."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -1,7 +1,5 @@
 """KafkaLab's side of the Python hook."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import tempfile

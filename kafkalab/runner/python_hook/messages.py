@@ -1,7 +1,5 @@
 """The JSON messages that the injected code sends, one per line."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from msgspec import Struct

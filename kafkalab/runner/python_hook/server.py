@@ -1,7 +1,5 @@
 """The loopback server to which the injected code connects."""
 
-from __future__ import annotations
-
 import hmac
 import secrets
 import selectors

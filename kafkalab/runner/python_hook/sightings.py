@@ -1,7 +1,5 @@
 """Matches the exceptions in a program's output with those that the hook has seen."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import Counter, deque

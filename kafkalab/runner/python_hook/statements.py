@@ -1,7 +1,5 @@
 """Adds to each reported frame the statement that it is running. The files are only parsed, and their text is never shown."""
 
-from __future__ import annotations
-
 import ast
 import os
 import stat

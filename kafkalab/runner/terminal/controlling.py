@@ -1,7 +1,5 @@
 """A pseudo-terminal that replaces the real one completely, so that pagers get their keys and shells their job control."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import signal

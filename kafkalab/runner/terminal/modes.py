@@ -1,7 +1,5 @@
 """The modes of a terminal, and who is using it."""
 
-from __future__ import annotations
-
 import os
 import sys
 import termios

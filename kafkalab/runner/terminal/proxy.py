@@ -1,7 +1,5 @@
 """A pseudo-terminal that stands in for the real one as a program's stdout or stderr."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

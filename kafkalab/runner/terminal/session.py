@@ -1,7 +1,5 @@
 """Runs a command on a pseudo-terminal, and keeps it in step with this process's job on the real one."""
 
-from __future__ import annotations
-
 import errno
 import json
 import os

@@ -1,7 +1,5 @@
 """The simulator's reference copy of a log, which every replica is checked against. Data is added to the copy when it is first committed."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
 from typing import Final, NamedTuple, Protocol

@@ -4,8 +4,6 @@ Two kinds of repeated delivery are allowed. First, two members may hold the same
 locks exist only in the leader's memory. Second, a stale leader may deliver a record that has already been completed on the new leader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import permutations
 from typing import Final

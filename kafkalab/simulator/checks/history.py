@@ -33,8 +33,6 @@ removes tombstones, and records that are superseded by a later record with the s
 records. Their offsets may then be reused for different values, but never within the same leader epoch.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -20,8 +20,6 @@ A step changes only one node, so only that node's changes are checked. The check
 :mod:`registrations`, :mod:`replicas`, :mod:`retention` and :mod:`silence`.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.metadata.image import MetadataImage

@@ -2,8 +2,6 @@
 a full read of the logs.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Final

@@ -1,7 +1,5 @@
 """Checks the quorum invariants for votes, leaders and metadata log consistency across nodes."""
 
-from __future__ import annotations
-
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.image_writer import image_records

@@ -1,7 +1,5 @@
 """Checks every committed change to a partition registration: leader, epochs, ISR and ELR."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicIdPartition, TopicPartition

@@ -1,7 +1,5 @@
 """Checks each replica's log, high watermark and ISR against the committed state."""
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError

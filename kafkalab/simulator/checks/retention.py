@@ -1,7 +1,5 @@
 """Checks that records are deleted from the start of a log only by time-based retention, size-based retention or a client request."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Final
 

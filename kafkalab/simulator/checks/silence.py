@@ -4,8 +4,6 @@ The controller fences a broker after ``broker.session.timeout.ms`` without a hea
 the deadline includes a margin. The deadline applies only if the same controller stays active and running the whole time.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.metadata.image import MetadataImage

@@ -1,7 +1,5 @@
 """Filters fetched data like a READ_COMMITTED consumer, dropping control records and aborted transactions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """A simulated consumer that uses fetch sessions to read its assigned partitions from the beginning."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final

@@ -5,8 +5,6 @@ After an abort or a crash, the client resumes from the committed offsets. If a t
 records would be copied twice. If it committed only the offsets, records would be skipped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """A simulated consumer group member (KIP-848). It receives its assignment from the coordinator in heartbeat responses."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 

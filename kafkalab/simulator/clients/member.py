@@ -4,8 +4,6 @@ offsets, and commits its progress.
 The group leader assigns partitions round-robin. A member rejoins after any error that it does not otherwise handle.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Final
 

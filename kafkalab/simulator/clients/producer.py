@@ -1,7 +1,5 @@
 """A simulated, optionally idempotent producer that sends records in order and retries until the delivery timeout expires."""
 
-from __future__ import annotations
-
 from collections import deque
 from typing import TYPE_CHECKING, Final
 

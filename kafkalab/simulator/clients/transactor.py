@@ -5,8 +5,6 @@ All records in a transaction have the same outcome. If the producer crashes whil
 Even then, either all of the records or none of them must be present.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 

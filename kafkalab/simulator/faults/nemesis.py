@@ -7,8 +7,6 @@ No records are lost as long as fewer than min.insync.replicas brokers shut down 
 still treats it as an unclean shutdown (KIP-966). For that reason, no broker is killed while another broker is recovering from a power loss.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random

@@ -7,8 +7,6 @@ A stopped broker can still be assigned replicas until it is unregistered. This h
 unfenced. Those replicas are moved away as the final step, after the broker has been unregistered.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from enum import Enum
 from random import Random

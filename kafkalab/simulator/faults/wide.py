@@ -8,8 +8,6 @@ them deliberately.
 This module uses its own random generator, so enabling its faults does not change the plan for the other faults.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from itertools import combinations
 from random import Random

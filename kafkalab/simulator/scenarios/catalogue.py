@@ -1,7 +1,5 @@
 """The list of all scenarios, ordered by number."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.simulator.scenarios import coordination, disks, elections, groups, quorum, replication, transactions

@@ -1,7 +1,5 @@
 """The client that scenario scripts use to send requests for one partition."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 

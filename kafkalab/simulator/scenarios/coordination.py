@@ -1,7 +1,5 @@
 """Scenario R19: offset commits acknowledged by a group coordinator survive a coordinator failover."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors

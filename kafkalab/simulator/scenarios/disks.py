@@ -1,7 +1,5 @@
 """Scenarios R22 and R23: full disks, failed disks and partially written batches."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

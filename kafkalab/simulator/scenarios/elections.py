@@ -1,7 +1,5 @@
 """Scenarios R10 to R13 and R25. They cover leader eligibility, idempotent producers and the cost of unclean elections."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors

@@ -1,7 +1,5 @@
 """Scenario R20: group members that stop sending heartbeats, share an instance id, or use different group protocols."""
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING, Any, Final
 

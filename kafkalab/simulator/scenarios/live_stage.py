@@ -1,7 +1,5 @@
 """A live cluster for scenarios. It is a ``Lab`` that uses real sockets and files, and runs in real time."""
 
-from __future__ import annotations
-
 import itertools
 import socket
 import struct

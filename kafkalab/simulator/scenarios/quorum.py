@@ -1,7 +1,5 @@
 """Scenario R24: losing the controller majority, restarting the whole quorum, and catching up from a snapshot."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors

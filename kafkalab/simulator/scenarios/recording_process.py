@@ -1,7 +1,5 @@
 """Runs a scenario for the UI. The simulator is CPU-bound, so it runs in a separate process."""
 
-from __future__ import annotations
-
 import logging
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Scenarios R1 to R9: log divergence, high watermarks and ISR membership."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors

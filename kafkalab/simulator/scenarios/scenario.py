@@ -2,8 +2,6 @@
 guarantee.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A simulated cluster for scenarios. It runs on virtual time, and the simulator's invariants are checked after every step."""
 
-from __future__ import annotations
-
 import tempfile
 import uuid
 from collections.abc import Callable, Mapping, Sequence

@@ -4,8 +4,6 @@ version, and log their steps.
 The same script can run in the simulator on virtual time, or on a live cluster in real time.
 """
 
-from __future__ import annotations
-
 import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Scenarios R14 to R18: zombie producers, delayed requests, and a coordinator that fails during a commit."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final
 

@@ -3,8 +3,6 @@
 All calls are non-blocking. A request's result appears in the cluster metadata or is passed to a callback.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final

@@ -1,7 +1,5 @@
 """The base class for simulated clients. It manages connections and metadata."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from random import Random

@@ -1,7 +1,5 @@
 """The nodes of a simulated cluster, and a global view of their state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from random import Random

@@ -3,8 +3,6 @@
 The environment also records why a simulation failed. Any node, invariant check or client can report a failure.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """Fast mode in a simulation: the controller is told which brokers are down, as in :mod:`kafkalab.lab.watchers.dead_brokers`."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Final

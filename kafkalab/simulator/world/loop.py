@@ -4,8 +4,6 @@ A node gets a new loop each time it starts. Closing the loop terminates the node
 a suspended process: callbacks that become due are queued, and run when the loop resumes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import os

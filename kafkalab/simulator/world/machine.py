@@ -1,7 +1,5 @@
 """A simulated machine, which has an adjustable clock and in-memory disks, and runs at most one process."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Collection
 from pathlib import Path

@@ -11,8 +11,6 @@ When a process is killed, its machine resets the connections. A powered-off mach
 to data on old connections with a reset.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Callable, Iterable

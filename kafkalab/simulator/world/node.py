@@ -1,7 +1,5 @@
 """A simulated machine that hosts one node. The node can be restarted any number of times."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path

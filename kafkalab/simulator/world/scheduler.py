@@ -4,8 +4,6 @@ The seed determines the order of simultaneous events on different nodes. Simulta
 were scheduled.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from heapq import heapify, heappop, heappush
 from random import Random

@@ -6,8 +6,6 @@ directory entry was not synced. Truncations, renames and removals always survive
 that survives a kill is still unsynced, and can be lost in a later power loss.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Collects the simulated nodes' events and gauges, stamped with virtual time."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import Final, NamedTuple

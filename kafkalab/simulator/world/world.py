@@ -7,8 +7,6 @@
 >>> world.run_until(world.is_healthy)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from itertools import product

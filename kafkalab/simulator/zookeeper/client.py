@@ -1,7 +1,5 @@
 """Simulated ZooKeeper clients that read and write a few shared znodes, and verify every response against the committed transactions."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

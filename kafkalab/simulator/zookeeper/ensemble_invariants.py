@@ -2,8 +2,6 @@
 committed transaction is lost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -4,8 +4,6 @@ just as they do to other nodes.
 Any number of servers can safely be killed or lose power, because a server syncs all data to disk before acknowledging it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial

@@ -5,8 +5,6 @@ KRaft, the quorum's log becomes the source instead. If a rollback deletes ``/mig
 must agree whenever the source changes.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The parts of a simulation run that are specific to ZooKeeper mode: extra configs, ZooKeeper clients and the migration to KRaft."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from random import Random
 from typing import Final

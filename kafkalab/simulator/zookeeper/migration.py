@@ -5,8 +5,6 @@ Unlike ``migrate_to_kraft``, the operator does not wait for all partitions to be
 injected. The migration cannot rely on that wait for safety anyway, since a fault could occur right after it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """A simulated cluster whose brokers keep their metadata in a ZooKeeper ensemble."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final

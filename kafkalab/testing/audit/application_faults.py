@@ -4,8 +4,6 @@ sending unusual records.
 To crash the application at an exact point, such as a commit, a fault injection rule first blocks the corresponding request.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass

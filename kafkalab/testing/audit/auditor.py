@@ -1,7 +1,5 @@
 """Runs an audit. The application is first run without faults, and then once for each applicable fault."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Generator, Sequence
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Explains in one sentence why an audit case is missing records."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Compares the records that an application read and wrote under a fault with the records from its fault-free runs."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Collects the ledger's record counts, such as lost and duplicated records, for one audit run."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalab.analysis.ledger.statement import LedgerCount

@@ -1,7 +1,5 @@
 """Chooses what an audit report says besides the verdict: known behavior of client libraries, and the findings that concern the user."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Produces input records for an application that consumes them. This is needed because each audit run starts with an empty cluster."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 import time

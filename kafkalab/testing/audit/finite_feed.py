@@ -2,8 +2,6 @@
 before, during and after a fault.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Starts and stops the processes in an audit run. These are the application instances and the user's --reset and --verify commands."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -2,8 +2,6 @@
 ids.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

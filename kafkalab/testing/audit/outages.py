@@ -1,7 +1,5 @@
 """The broker outages that an audit's faults consist of: a kill with a failover, and a rolling restart."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import suppress

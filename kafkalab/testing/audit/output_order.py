@@ -3,8 +3,6 @@
 An output record is linked to the input record whose key or value it repeats. If a topic's records cannot be linked, they are counted.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from typing import Final, NamedTuple

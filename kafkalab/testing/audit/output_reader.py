@@ -1,7 +1,5 @@
 """Reads an application's output topics as a ``read_committed`` consumer would."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from typing import Final
 

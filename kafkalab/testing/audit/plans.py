@@ -1,7 +1,5 @@
 """The configuration of an audit and of its individual runs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple

@@ -2,8 +2,6 @@
 requests.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Updates the result of an audit test case after its records have been compared and the --verify command has run."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalab.testing.audit.application_faults import DUPLICATE_RECORD, ApplicationFault

@@ -1,7 +1,5 @@
 """Records each run of the application under test, and keeps the recordings for the test cases that fail."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The audit fault that rejects an application's writes until its client gives up on one."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import Final
 

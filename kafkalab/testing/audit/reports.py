@@ -1,7 +1,5 @@
 """Formats audit reports as text, JSON and JUnit XML."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

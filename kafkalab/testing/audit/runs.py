@@ -1,7 +1,5 @@
 """Data types that describe what an audit observed during one run of the application."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

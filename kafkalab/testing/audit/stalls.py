@@ -3,8 +3,6 @@
 A correct service may filter its input, and may commit rarely or never. Missing output or missing commits alone are therefore no evidence.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection
 from typing import Final

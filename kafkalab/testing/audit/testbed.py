@@ -1,7 +1,5 @@
 """Gives an audit's test cases access to the cluster, the application under test and its input."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager

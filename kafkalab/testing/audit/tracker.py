@@ -1,7 +1,5 @@
 """Collects the records that an application reads and writes during one audit test case."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping
 from typing import Final

@@ -1,7 +1,5 @@
 """Runs the application once on a new cluster, with or without a fault."""
 
-from __future__ import annotations
-
 import tempfile
 import threading
 from contextlib import ExitStack, closing

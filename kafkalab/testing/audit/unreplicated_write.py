@@ -4,8 +4,6 @@ Only the replication of one output topic is blocked. Cutting the links between b
 It might then process its input again, and replace the lost records by luck.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Generator, Sequence
 from functools import partial
 from typing import Final, NamedTuple

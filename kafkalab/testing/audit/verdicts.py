@@ -1,7 +1,5 @@
 """Evaluates whether an application works under normal conditions, and whether it recovers from an injected fault."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from pathlib import Path

@@ -2,8 +2,6 @@
 can be evaluated.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 from collections.abc import Collection

@@ -1,7 +1,5 @@
 """Startup, error handling and metrics shared by the librdkafka producer and consumer."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Callable, Iterator, Mapping

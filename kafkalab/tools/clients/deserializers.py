@@ -1,7 +1,5 @@
 """Equivalents of Kafka's standard deserializers, looked up by Java class name. Each returns the text that Java would print."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Shared code for the ``kafka-verifiable-*`` tools. It prints their JSON events and handles deprecated options."""
 
-from __future__ import annotations
-
 import json
 import sys
 import time

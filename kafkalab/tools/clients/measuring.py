@@ -1,7 +1,5 @@
 """Payloads, percentiles and metrics for the performance tools."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Mapping

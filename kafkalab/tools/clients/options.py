@@ -1,7 +1,5 @@
 """Options of the producer and consumer tools, including the names deprecated in Kafka 4.2 (KIP-1147)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from typing import Final

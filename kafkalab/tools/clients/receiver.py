@@ -1,7 +1,5 @@
 """A librdkafka consumer that selects topics in the same way as the Java consumer."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping

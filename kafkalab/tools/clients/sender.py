@@ -1,7 +1,5 @@
 """A single-topic producer that mimics the Java producer's blocking, error and partitioning behavior."""
 
-from __future__ import annotations
-
 import itertools
 import sys
 import time

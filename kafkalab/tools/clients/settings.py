@@ -1,7 +1,5 @@
 """Translates Java producer and consumer properties to librdkafka configs, using Java's defaults where the two differ."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The share consumer used by the three share group tools, configured with Java client properties."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Final

@@ -1,7 +1,5 @@
 """Graceful shutdown on Ctrl+C and SIGTERM, equivalent to the shutdown hooks of Kafka's tools."""
 
-from __future__ import annotations
-
 import signal
 import threading
 import time

@@ -1,7 +1,5 @@
 """``kafka-configs.sh``: declares the options and dispatches by entity type."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.tools.configs import credentials, quotas, settings

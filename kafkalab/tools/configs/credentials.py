@@ -1,7 +1,5 @@
 """Manages users' SCRAM credentials (KIP-554). The password is salted locally and never leaves this process."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

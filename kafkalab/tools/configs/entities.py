@@ -1,7 +1,5 @@
 """Parses the entities and config changes on a ``kafka-configs.sh`` command line."""
 
-from __future__ import annotations
-
 import re
 import socket
 from typing import Final, NamedTuple

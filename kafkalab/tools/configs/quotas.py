@@ -1,7 +1,5 @@
 """Describes and alters the quotas for users, clients and IP addresses (KIP-546)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.errors import check

@@ -1,7 +1,5 @@
 """Describes and alters the configs of topics, brokers, loggers, groups and metrics subscriptions."""
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from kafkalab.client.errors import BrokerError, Unsupported

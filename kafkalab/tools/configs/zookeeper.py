@@ -2,8 +2,6 @@
 brokers start.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import closing
 from typing import Final

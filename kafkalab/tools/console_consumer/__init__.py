@@ -1,7 +1,5 @@
 """``kafka-console-consumer.sh``: consumes records from topics and prints them."""
 
-from __future__ import annotations
-
 import random
 import re
 import sys

@@ -1,7 +1,5 @@
 """Implements Kafka's message formatters and the ``--json`` format. A formatter is selected by its Java class name."""
 
-from __future__ import annotations
-
 import base64
 import sys
 from collections.abc import Callable, Container, Mapping

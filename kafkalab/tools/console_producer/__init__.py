@@ -1,7 +1,5 @@
 """``kafka-console-producer.sh``: writes each line of stdin as a record."""
 
-from __future__ import annotations
-
 import io
 import re
 import sys

@@ -1,7 +1,5 @@
 """Parses lines of text into records. It supports the same properties as Kafka's ``LineMessageReader``."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import itertools

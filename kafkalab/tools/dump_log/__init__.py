@@ -1,7 +1,5 @@
 """Defines the options for ``kafka-dump-log.sh`` and ``kafkalab dump-log``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final

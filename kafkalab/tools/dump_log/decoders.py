@@ -1,7 +1,5 @@
 """Decodes the keys and values of stored records to the text that Kafka's dump-log prints."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -5,8 +5,6 @@ with both. In addition, this command reads checkpoints, ``meta.properties``, ``p
 and exits with status 1 when a file is damaged.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

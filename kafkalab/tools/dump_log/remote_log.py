@@ -1,8 +1,6 @@
 """Decodes the ``__remote_log_metadata`` records written by Apache Kafka's tiered storage (KIP-405), matching the Java output."""
 
 # ruff: noqa: RUF009
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass
 from typing import Final

@@ -3,8 +3,6 @@
 The output on stdout matches Kafka's tool. With ``--json``, it is one JSON object per line instead. Any additional output goes to stderr.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping, Sequence
 from functools import cached_property

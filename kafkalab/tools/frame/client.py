@@ -1,7 +1,5 @@
 """The Kafka protocol client that the tools use for brokers and controllers. Its configs and timeouts match Kafka's admin client."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping

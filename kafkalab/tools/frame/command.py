@@ -1,7 +1,5 @@
 """Tool definitions: options, subcommands and entry point."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Chooses the cluster for ``kafkalab TOOL`` when the command line has no address. The ``kafka-*.sh`` scripts never do that."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple

@@ -3,8 +3,6 @@
 Exception names and default messages match Apache Kafka's Java client, because scripts search the output for them.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors

@@ -2,8 +2,6 @@
 explains the cause.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

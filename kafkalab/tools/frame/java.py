@@ -1,7 +1,5 @@
 """Emulates the Java behavior that is visible in the input and output of Kafka's tools."""
 
-from __future__ import annotations
-
 import re
 import struct
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """Option definitions and parsed arguments. Option names have no leading dashes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple, overload
 

@@ -1,7 +1,5 @@
 """Parses command lines like jopt-simple and argparse4j, the two libraries that Kafka's tools use, with the same error messages."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Sequence

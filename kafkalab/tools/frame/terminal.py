@@ -1,7 +1,5 @@
 """Colors the output and shows a progress line. These features apply only when the output is a terminal."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

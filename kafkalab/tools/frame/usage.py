@@ -1,7 +1,5 @@
 """Formats a tool's help text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.engine.common.help_layout import entry, paragraph

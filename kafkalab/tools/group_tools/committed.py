@@ -1,7 +1,5 @@
 """Resets and deletes committed offsets. Consumer groups and streams groups store their offsets in the same way."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """Base class for the share group and streams group tools. Not every broker supports the APIs that these tools use."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from functools import cached_property

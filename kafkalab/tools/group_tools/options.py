@@ -1,7 +1,5 @@
 """Declares and validates the options of the group tools."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

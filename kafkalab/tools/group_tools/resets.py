@@ -1,7 +1,5 @@
 """Determines which partitions to reset, and to which offsets, from the ``--reset-offsets`` options (KIP-122)."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Collection, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reads the tools' JSON and CSV input files. Supports the encodings that text editors and PowerShell commonly write."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

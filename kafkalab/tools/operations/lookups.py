@@ -1,7 +1,5 @@
 """Looks up topics, partitions and brokers, and explains why a lookup failed."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """kafka-reassign-partitions.sh: moves replicas between brokers and between log directories."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Starts, monitors and cancels the reassignments in a plan."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reassignment plans: JSON format, validation and ``--generate``."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Container, Mapping, Sequence
 from typing import Final, NamedTuple

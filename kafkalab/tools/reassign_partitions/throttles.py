@@ -1,7 +1,5 @@
 """Reassignment throttle configs (KIP-73, KIP-113)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Starts a node in a detached process that outlives the current process and its terminal."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import time

@@ -1,7 +1,5 @@
 """Runs one node in this process, until a signal or ``kafka-server-stop.sh`` stops it."""
 
-from __future__ import annotations
-
 import logging
 import os
 import queue

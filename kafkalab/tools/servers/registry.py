@@ -6,8 +6,6 @@ directory. The node polls for this file.
 Signals are not used for two reasons: the process id may have been reused, and Windows has no SIGTERM.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 from collections.abc import Collection

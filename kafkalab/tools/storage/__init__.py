@@ -1,7 +1,5 @@
 """``kafka-storage.sh``: formats and inspects a node's directories. Subcommands import their dependencies lazily, for fast startup."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import SystemRandom
 from typing import Final

@@ -1,7 +1,5 @@
 """Formats a node's directories, for ``kafka-storage.sh format`` and ``kafkalab format``."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Mapping, Sequence

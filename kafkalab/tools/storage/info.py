@@ -1,7 +1,5 @@
 """``kafka-storage.sh info``: prints the ``meta.properties`` of a node's directories."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.engine.common.config import ConfigError

@@ -1,7 +1,5 @@
 """``kafka-topics.sh``: declares the options and validates their combinations."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.tools.frame.call import ToolCall

@@ -1,7 +1,5 @@
 """Implements the ``--create``, ``--alter`` and ``--delete`` actions."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Implements ``--describe``, which prints each topic's configs and each partition's replicas."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Resolves the ``--topic`` and ``--topic-id`` options to topics."""
 
-from __future__ import annotations
-
 from kafkalab.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text

@@ -2,8 +2,6 @@
 stdin.
 """
 
-from __future__ import annotations
-
 import sys
 from contextlib import closing
 from typing import Final

@@ -1,7 +1,5 @@
 """The shell's ZooKeeper session. The client runs in a thread, so it keeps pinging and receiving watch events while the user types."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time

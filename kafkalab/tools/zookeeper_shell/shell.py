@@ -1,7 +1,5 @@
 """The ZooKeeper shell's input loop, and the commands that manage its session."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator, Sequence

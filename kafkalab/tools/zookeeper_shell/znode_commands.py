@@ -1,7 +1,5 @@
 """The shell's znode commands. Their output and error messages match the ZooKeeper 3.8 shell."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Detects whether anybody is watching a window, and decides when the window rests."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable
 from typing import Final

@@ -1,7 +1,5 @@
 """Exposes cluster commands to the UI, and maps each call to the resource that it affects."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final

@@ -4,8 +4,6 @@ Commands run in worker threads. Results are delivered as signals in the Qt threa
 normal telemetry.
 """
 
-from __future__ import annotations
-
 import logging
 import sys
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Links the commands of the macOS application into a directory on ``PATH``, and removes those links. Does not use Qt."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

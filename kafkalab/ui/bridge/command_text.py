@@ -1,7 +1,5 @@
 """Converts between the text in input fields, and a command's arguments and variables. Does not use Qt."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

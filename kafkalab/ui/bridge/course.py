@@ -1,7 +1,5 @@
 """Tracks the available lessons and the learner's progress. Lessons are either built in or loaded from a teacher's directory."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property

@@ -4,8 +4,6 @@ The path is untrusted, because it may come from a recording. It is never passed 
 to do with it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

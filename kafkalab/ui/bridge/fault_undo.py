@@ -1,7 +1,5 @@
 """Makes injected faults and other switches undoable, whether they came from a menu, a dialog or the command palette."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Writes the files that the app saves and exports."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from PySide6.QtCore import QSaveFile

@@ -1,7 +1,5 @@
 """Measures how long the Qt thread is busy per frame."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ Qt calls into Python hundreds of times per frame. If another thread is busy, eac
 interval) for the GIL.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Generator, Iterable

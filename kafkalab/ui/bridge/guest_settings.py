@@ -1,7 +1,5 @@
 """The settings of a lesson window. Preferences are shared with the main window. Layout, filters and templates are temporary."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Checks the prerequisites of Java processes and reads their logs. All functions block."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple

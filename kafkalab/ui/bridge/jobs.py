@@ -1,7 +1,5 @@
 """Background jobs for the UI, with results, progress and cancellation. All callbacks run in the Qt thread."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Callable

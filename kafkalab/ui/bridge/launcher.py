@@ -1,7 +1,5 @@
 """Keeps the commands and log files that the user has added in the app, and owns their runners."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping

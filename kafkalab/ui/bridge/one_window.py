@@ -4,8 +4,6 @@ The first instance listens on a local socket whose name is derived from the dire
 this socket, to find out whether the directory is in use.
 """
 
-from __future__ import annotations
-
 import hashlib
 import logging
 import sys

@@ -1,7 +1,5 @@
 """Controls rewind and playback. The UI shows either the live cluster or its recorded history. The history can be paused or played."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from time import perf_counter

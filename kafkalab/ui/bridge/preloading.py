@@ -1,7 +1,5 @@
 """Imports a slow library in the background, so that the view that first needs it does not freeze the app."""
 
-from __future__ import annotations
-
 import importlib
 import threading
 from collections.abc import Callable

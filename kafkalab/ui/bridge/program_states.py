@@ -1,7 +1,5 @@
 """Names the states of a built-in client."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.language import tr, translatable

@@ -1,7 +1,5 @@
 """Connects the built-in producers and consumers to the UI."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 Only the command is examined. What the app knows about the cluster can be a minute old, so it cannot prove that a change is harmless.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """The UI-side proxy for the record reader process (:mod:`kafkalab.records.reader_process`)."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Finds a topic's records in the captured requests of a recording file."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple

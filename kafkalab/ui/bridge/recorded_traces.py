@@ -1,7 +1,5 @@
 """Gives traces what a recording file has in place of a cluster: its captured records, and their writers and readers."""
 
-from __future__ import annotations
-
 import threading
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Loads a recording file into the UI's playback history. Loading is incremental, so the UI stays responsive."""
 
-from __future__ import annotations
-
 import logging
 from time import perf_counter
 from typing import Final

@@ -4,8 +4,6 @@ Emitting a signal from an object that another thread is destroying crashes the p
 the application, so they share one sender that belongs to the application and is closed before Python destroys it.
 """
 
-from __future__ import annotations
-
 import atexit
 import threading
 from collections.abc import Callable

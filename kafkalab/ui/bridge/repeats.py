@@ -1,7 +1,5 @@
 """Recognizes a request that only repeats an earlier one, so that a button does nothing while its command runs."""
 
-from __future__ import annotations
-
 import time
 from typing import Final, Generic, NamedTuple, TypeVar
 

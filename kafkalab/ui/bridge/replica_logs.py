@@ -2,8 +2,6 @@
 KafkaLab hosts.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.lab.errors import HostError

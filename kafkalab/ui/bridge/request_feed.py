@@ -1,7 +1,5 @@
 """Reads captured requests from the cluster and filters them. This work runs in the background, and only while a request list is visible."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from functools import partial

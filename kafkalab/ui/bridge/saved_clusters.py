@@ -1,7 +1,5 @@
 """Exposes the saved clusters to the UI, and forwards the UI's requests to switch clusters."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace

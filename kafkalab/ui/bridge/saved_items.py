@@ -5,8 +5,6 @@ change is merged into it immediately under a lock. The file is never overwritten
 changes go to a second file, which is merged into the first once that has been fixed or moved away.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

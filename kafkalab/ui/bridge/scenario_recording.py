@@ -1,7 +1,5 @@
 """The UI-side proxy for the process that runs a scenario (:mod:`kafkalab.simulator.scenarios.recording_process`)."""
 
-from __future__ import annotations
-
 from concurrent.futures import wait
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Stores the window layout and user preferences. Missing or invalid values fall back to their defaults."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from pathlib import Path
 from typing import Final

@@ -4,8 +4,6 @@ The environment alone would not do: a terminal that is already running opens the
 may also reset ``PATH``, so bash, zsh and fish set it again afterwards.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 import tempfile

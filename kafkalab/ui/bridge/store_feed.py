@@ -1,7 +1,5 @@
 """Asks the reader process for the state stores of a Kafka Streams application."""
 
-from __future__ import annotations
-
 import itertools
 from concurrent.futures import Future
 from functools import partial

@@ -1,7 +1,5 @@
 """Opens the system's terminal with KafkaLab's commands on ``PATH`` and a cluster's address in the environment. Does not use Qt."""
 
-from __future__ import annotations
-
 import logging
 import os
 import subprocess

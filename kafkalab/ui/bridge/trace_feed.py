@@ -1,7 +1,5 @@
 """Keeps a trace up to date. The reader process finds its records, and the cluster or the recording adds their writers and readers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Searches captured requests for a topic's writes, reads and offset commits. The requests come from a live cluster or from a recording."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 from typing import TYPE_CHECKING, cast

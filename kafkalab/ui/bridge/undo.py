@@ -10,8 +10,6 @@ present first, and ask if anything has changed.
 module, a step moves between the undo and redo stacks only after the cluster has confirmed it.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

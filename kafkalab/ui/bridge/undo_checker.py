@@ -1,7 +1,5 @@
 """Finds out whether things are still as a step left them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """Builds the environment that a command would have in the user's terminal, and finds its executable. Does not use Qt."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping

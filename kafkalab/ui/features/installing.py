@@ -1,7 +1,5 @@
 """Discovers the UI features. Each is a subpackage whose ``feature`` module defines ``install(context)``."""
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import pkgutil

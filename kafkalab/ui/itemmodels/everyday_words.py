@@ -3,8 +3,6 @@
 They come from Kafka's command-line tools, from other Kafka GUIs and from common questions. They are English in every language.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import Final

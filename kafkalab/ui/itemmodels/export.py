@@ -1,7 +1,5 @@
 """Exports tables as text, CSV, JSON or Markdown, using the displayed values and order."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

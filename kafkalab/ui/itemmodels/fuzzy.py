@@ -4,8 +4,6 @@ Each query word must appear in the entry, and scores higher if it starts a word.
 partitions. A leading ``^`` or trailing ``$`` anchors a query word. A command is also found by the everyday words for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from typing import Final
 

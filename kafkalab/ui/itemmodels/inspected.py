@@ -1,7 +1,5 @@
 """Data classes for the content that the inspector displays. Does not depend on Qt."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final
 

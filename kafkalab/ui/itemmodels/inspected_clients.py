@@ -1,7 +1,5 @@
 """Inspector content for groups, clients and connections."""
 
-from __future__ import annotations
-
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
 from kafkalab.ui.itemmodels.pushed_metrics import show_metrics
 from kafkalab.ui.language import tr, tr_message, trn

@@ -1,7 +1,5 @@
 """Inspector content for a dead letter. Does not depend on Qt."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin

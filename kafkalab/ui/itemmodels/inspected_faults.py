@@ -1,7 +1,5 @@
 """Inspector content for injected network and clock faults."""
 
-from __future__ import annotations
-
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Inspector content for nodes and the quorum."""
 
-from __future__ import annotations
-
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.itemmodels.inspected_faults import fault_facts
 from kafkalab.ui.itemmodels.inspected_zookeeper import server_facts, session_facts

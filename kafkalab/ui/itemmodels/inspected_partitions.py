@@ -1,7 +1,5 @@
 """Inspector content for topics and partitions."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
 from kafkalab.ui.itemmodels.inspected_nodes import pause_word

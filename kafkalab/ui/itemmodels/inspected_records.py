@@ -1,7 +1,5 @@
 """Inspector content for a selected record. Does not depend on Qt."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.engine.log.cells import Cells, RecordCell
 from kafkalab.records.times import format_time

@@ -1,7 +1,5 @@
 """Inspector content for transactions and the partitions that they block."""
 
-from __future__ import annotations
-
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Inspector content for the ZooKeeper ensemble, its servers and broker sessions."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.wording.zookeeper import hexadecimal
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.language import tr

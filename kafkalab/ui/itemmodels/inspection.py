@@ -4,8 +4,6 @@ For a partition, it also predicts whether a Produce request would succeed. Does 
 :func:`inspect` is a pure function. The inspector panel only lays out the result.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalab.engine.telemetry.levels import ConnectionKey

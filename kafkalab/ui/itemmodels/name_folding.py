@@ -1,7 +1,5 @@
 """Sorts names and groups them into a tree by shared prefix."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from typing import Final, NamedTuple

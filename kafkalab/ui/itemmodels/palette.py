@@ -1,7 +1,5 @@
 """The command palette's item model: actions and cluster entities, best match first."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """An entry in the command palette."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Formats client-pushed metrics for the inspector."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from math import isfinite
 from typing import Final

@@ -1,7 +1,5 @@
 """Custom item data roles for cell attributes other than text."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, Qt

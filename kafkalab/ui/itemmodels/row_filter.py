@@ -4,8 +4,6 @@ A row is shown if it matches all terms. The supported terms are ``word``, ``"two
 ``column!=text``, and ``column>number`` with ``>``, ``>=``, ``<`` or ``<=``. A leading ``!`` negates a term.
 """
 
-from __future__ import annotations
-
 import operator
 import re
 from collections.abc import Callable, Sequence

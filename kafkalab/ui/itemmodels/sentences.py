@@ -1,7 +1,5 @@
 """Finds palette entries for a sentence such as "empty the orders topic", which matches no entry word for word."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence, Set
 from typing import Final, NamedTuple
 

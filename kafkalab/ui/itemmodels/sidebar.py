@@ -5,8 +5,6 @@ expansion state. A large cluster has thousands of rows that are never seen. A to
 asked for, and the state of a partition or a group is followed only once a view has read its row.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence, Set

@@ -1,7 +1,5 @@
 """Builds the sidebar's rows for nodes, topics, applications and groups."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple

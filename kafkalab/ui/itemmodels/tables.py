@@ -1,7 +1,5 @@
 """Table models with declarative column definitions. They display cluster data that changes over time, such as connections or partitions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import KW_ONLY, dataclass

@@ -1,7 +1,5 @@
 """The table model for the timeline. Filtering preserves the original row numbers."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from math import inf

@@ -1,7 +1,5 @@
 """Describes the writer and the readers of a traced record. Does not depend on Qt."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.tool_names import is_tool_name

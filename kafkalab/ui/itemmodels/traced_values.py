@@ -1,7 +1,5 @@
 """Finds the value to trace in a palette query such as "where is order 10212?"."""
 
-from __future__ import annotations
-
 import re
 from typing import Final, NamedTuple
 

@@ -4,8 +4,6 @@ This model holds less information than the model for a cluster hosted by KafkaLa
 took, and it misses anything that happens between two polls.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Final

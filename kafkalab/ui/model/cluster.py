@@ -4,8 +4,6 @@ It is plain, single-threaded Python. Counts are maintained incrementally, so the
 than the size of the cluster. All views read the same objects, so the numbers on screen always agree.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from operator import attrgetter, methodcaller

@@ -4,8 +4,6 @@ The instructions normally give the bootstrap address. If the clients cannot reac
 enables access instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final

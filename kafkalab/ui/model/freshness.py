@@ -1,7 +1,5 @@
 """Says how current and how complete the data of an attached cluster is."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.language import tr, translatable

@@ -1,7 +1,5 @@
 """Counts the records in a topic. After compaction, the count is lower than the offset range suggests."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.ui.model.core.entities import Partition, Replica, Topic

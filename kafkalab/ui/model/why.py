@@ -2,8 +2,6 @@
 can be recomputed later.
 """
 
-from __future__ import annotations
-
 from math import inf
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The API that UI features use to access shared state and to register pages, tabs, actions and drag-and-drop handlers."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass

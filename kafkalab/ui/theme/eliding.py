@@ -2,8 +2,6 @@
 :func:`visible`.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable

@@ -4,8 +4,6 @@ The font files are in ``resources/fonts``. That directory is next to the package
 installation. If the files are missing, system fonts are used.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Final
 

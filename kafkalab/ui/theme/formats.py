@@ -3,8 +3,6 @@
 A comma separates thousands in both English and Korean. Sizes and rates have three significant digits, so that their width hardly changes.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable, Iterable

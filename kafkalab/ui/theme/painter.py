@@ -1,7 +1,5 @@
 """The painter, delegate and tooltip helper that views use to display untrusted text."""
 
-from __future__ import annotations
-
 import textwrap
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """The style sheet for panels. It has one rule for each value of the ``role`` property."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import MONO_FAMILY, SYMBOLS_FAMILY, UI_FAMILY

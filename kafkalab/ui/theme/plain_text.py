@@ -6,8 +6,6 @@ displayed. KafkaLab's own labels, delegates and painter do this automatically. F
 addition, the application style sheet disables markup in all labels and tooltips.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from typing import Final

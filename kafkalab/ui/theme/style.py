@@ -1,7 +1,5 @@
 """Converts a theme to a Qt palette and style sheet, and follows the system's light or dark mode."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

@@ -1,7 +1,5 @@
 """Design tokens: colours for each theme, and sizes in pixels."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Sets the UI language. It applies both to the app's own text and to Qt's standard buttons, file dialogs and text field menus."""
 
-from __future__ import annotations
-
 import os
 
 from PySide6.QtCore import QCoreApplication, QLibraryInfo, QLocale, QTranslator

@@ -1,7 +1,5 @@
 """Gives custom-painted widgets a role for screen readers, which skip a plain ``QWidget`` as filler."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Final
 

@@ -3,8 +3,6 @@
 An action that cannot currently run is greyed out, and its tooltip gives the reason.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import KW_ONLY, dataclass
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Small widgets shared by the panels. The ``role`` property determines their style."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QAbstractItemModel, QEvent, QObject, QPointF, QRect, QRectF, QSignalBlocker, QSize, QStringListModel, Qt, Signal

@@ -1,7 +1,5 @@
 """Convenience functions for creating row and column layouts, scroll areas and page backgrounds."""
 
-from __future__ import annotations
-
 from typing import Final, TypeVar
 
 from PySide6.QtCore import Qt

@@ -1,7 +1,5 @@
 """Cards: framed panels that can be placed side by side, such as a field tree next to a hex dump."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

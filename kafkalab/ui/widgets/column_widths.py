@@ -1,7 +1,5 @@
 """Sizes a table's columns by their content."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Final

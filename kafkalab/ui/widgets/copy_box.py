@@ -1,7 +1,5 @@
 """A field that copies its text to the clipboard when clicked."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QPoint, QRectF, QSize, Qt, QTimer

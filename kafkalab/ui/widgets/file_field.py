@@ -1,7 +1,5 @@
 """A file path field, with a button that opens the system file dialog."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

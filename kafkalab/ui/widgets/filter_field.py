@@ -1,7 +1,5 @@
 """The filter field for a table or tree, with keyboard navigation between the field and the rows."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QLineEdit

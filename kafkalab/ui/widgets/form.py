@@ -2,8 +2,6 @@
 the background.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from itertools import pairwise

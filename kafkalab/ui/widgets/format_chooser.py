@@ -1,7 +1,5 @@
 """A combo box for selecting the format of record keys or values."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Stores the cluster's schema registry settings and each topic's key and value formats."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from PySide6.QtCore import QObject, Signal

@@ -1,7 +1,5 @@
 """A hex dump view for data of any length."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """A tree view of the fields in a request, a response or a stored record batch."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final

@@ -4,8 +4,6 @@ On each frame, the view paints the cached image and draws animations on top of i
 redrawn. Where possible, only the affected area is updated.
 """
 
-from __future__ import annotations
-
 from PySide6.QtCore import QEvent, QPoint, QPointF, QRect, QRectF, QSize, QSizeF, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,

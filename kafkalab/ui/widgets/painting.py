@@ -1,7 +1,5 @@
 """Drawing helpers for custom-painted views: colors, pens, text, selection outlines and replica badges."""
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Saves a view as a PNG screenshot or as an SVG image."""
 
-from __future__ import annotations
-
 from math import ceil
 from pathlib import Path
 from xml.etree import ElementTree

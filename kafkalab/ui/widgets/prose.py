@@ -2,8 +2,6 @@
 resources.
 """
 
-from __future__ import annotations
-
 from math import ceil
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Hit regions of a painted view, used for mouse and keyboard input, tooltips and screen readers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum

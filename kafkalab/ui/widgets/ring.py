@@ -1,7 +1,5 @@
 """The ring with which the lessons and the tour point at a control."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QPoint, QRect, QRectF, Qt

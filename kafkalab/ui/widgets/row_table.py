@@ -1,7 +1,5 @@
 """The table widget that all panels use."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from functools import partial
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Prompts for an export file path or a directory, and shows progress during long exports."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path

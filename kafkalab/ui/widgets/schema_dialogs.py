@@ -1,7 +1,5 @@
 """Dialogs for choosing a schema from a file or from a schema registry."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A scrollable painted view whose content may be far larger than the widget. Only the visible part is drawn."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
 from PySide6.QtGui import QPainter, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QGridLayout, QScrollBar

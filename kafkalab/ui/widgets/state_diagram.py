@@ -1,7 +1,5 @@
 """Draws a state machine from the engine's transition table, and highlights the current state."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Set
 from typing import Final

@@ -1,7 +1,5 @@
 """A one-line label for an application's status."""
 
-from __future__ import annotations
-
 from kafkalab.ui.model.core.applications import ShownStatus
 from kafkalab.ui.widgets.basic import ElidedLabel, set_role
 

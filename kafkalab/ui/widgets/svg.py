@@ -1,7 +1,5 @@
 """Records what a painter draws as an SVG image that keeps its layout on a computer without the app's fonts."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from itertools import count

@@ -1,7 +1,5 @@
 """The context menu entries common to all tables: copy, filter, compare and export."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial

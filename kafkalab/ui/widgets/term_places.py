@@ -1,7 +1,5 @@
 """Draws a dotted underline below each Kafka term, and shows the term's definition on hover."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, lru_cache
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Clickable cards, arranged in sections whose column count adapts to the width."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

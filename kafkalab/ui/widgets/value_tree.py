@@ -1,7 +1,5 @@
 """The base class for tree widgets that show names and values."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QRect, Qt
 from PySide6.QtGui import QPainter
 from PySide6.QtWidgets import QTreeWidget

@@ -1,7 +1,5 @@
 """Lists the app's top-level windows."""
 
-from __future__ import annotations
-
 import gc
 
 from PySide6.QtWidgets import QApplication, QWidget

@@ -1,7 +1,5 @@
 """A custom-drawn view that supports scrolling, zooming and dragging."""
 
-from __future__ import annotations
-
 import math
 from typing import Final
 

@@ -3,8 +3,6 @@
 librdkafka does not expose its queues. The number of waiting records follows from its counters, and their keys from the order of sending.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from itertools import islice

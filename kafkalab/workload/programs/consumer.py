@@ -1,7 +1,5 @@
 """The built-in consumer. It reads one topic as a group member, and can simulate processing time or copy each record to another topic."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

@@ -1,7 +1,5 @@
 """The producer that a built-in consumer uses to copy records to another topic."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final
 

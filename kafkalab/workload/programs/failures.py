@@ -1,7 +1,5 @@
 """How a built-in consumer handles the records that it is set to fail on."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Logs a built-in client in as one of a secure cluster's users."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalab.client.login import SCRAM_MODULE

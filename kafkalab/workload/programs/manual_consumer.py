@@ -1,7 +1,5 @@
 """A built-in consumer that polls, commits and seeks only when the user tells it to."""
 
-from __future__ import annotations
-
 import heapq
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Mapping

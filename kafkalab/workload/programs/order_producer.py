@@ -1,7 +1,5 @@
 """The demo producer. It sends order records in bursts, and stops if its topic is deleted or recreated."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from typing import Final

@@ -1,7 +1,5 @@
 """Short, readable records: a customer's name as the key, and an order as the value."""
 
-from __future__ import annotations
-
 from typing import Final
 
 CUSTOMER_NAMES: Final = ("bob", "joe", "ann", "tom", "sam", "kim", "amy", "ben", "eve", "ali", "gus", "ray")

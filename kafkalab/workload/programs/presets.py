@@ -1,7 +1,5 @@
 """Presets for built-in clients. Each preset demonstrates one Kafka client behavior."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from typing import Final

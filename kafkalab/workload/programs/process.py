@@ -1,7 +1,5 @@
 """The entry point of a built-in client's process, started by :class:`~kafkalab.workload.programs.program.ClientProgram`."""
 
-from __future__ import annotations
-
 import logging
 import os
 import threading

@@ -1,7 +1,5 @@
 """A producer that sends numbered records at a steady rate."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from contextlib import suppress

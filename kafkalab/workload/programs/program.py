@@ -1,7 +1,5 @@
 """Starts, stops and kills one built-in client, and stores the statistics that the client reports."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The statistics that a built-in client reports several times a second. Importing this module does not load the Kafka client library."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Manages the built-in clients of one cluster. The UI and the text commands use the same list of clients."""
 
-from __future__ import annotations
-
 import threading
 from collections import defaultdict
 from collections.abc import Callable, Collection

@@ -3,8 +3,6 @@
 The statistics fields are described in librdkafka's STATISTICS.md.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import threading

@@ -1,7 +1,5 @@
 """A share consumer that acknowledges each record after processing it. It uses KafkaLab's own client library."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """The specification of a built-in client, and its validation."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

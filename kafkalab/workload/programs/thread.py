@@ -1,7 +1,5 @@
 """Runs a built-in client in a thread instead of a process, to save memory. Such a client reports no statistics."""
 
-from __future__ import annotations
-
 import threading
 
 from confluent_kafka import KafkaException

@@ -1,7 +1,5 @@
 """Tests for ``kafkalab audit``, run as a subprocess against applications that use real clients."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

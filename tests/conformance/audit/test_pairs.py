@@ -3,8 +3,6 @@
 Each application takes ``buggy`` or ``correct`` as its argument. Set ``KAFKALAB_AUDIT_REPEATS`` to audit every pair several times.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

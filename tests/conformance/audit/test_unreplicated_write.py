@@ -1,7 +1,5 @@
 """Tests that the audit fails an application that does not wait for the followers, and passes one that does."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that run Apache Kafka's system test programs against three brokers while the group coordinator is killed."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

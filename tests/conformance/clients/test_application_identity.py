@@ -1,7 +1,5 @@
 """Tests for distinguishing scripts by process when they all use the default client id."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import os

@@ -1,7 +1,5 @@
 """Tests for metrics pushed by third-party clients (KIP-714). The subscriptions are created with Kafka's tools."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for producing and consuming with third-party clients."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import time

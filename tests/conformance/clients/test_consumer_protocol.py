@@ -1,7 +1,5 @@
 """Tests for the consumer protocol (KIP-848) with librdkafka and Java consumers."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

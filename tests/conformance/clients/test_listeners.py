@@ -1,7 +1,5 @@
 """Tests for brokers with two listeners. Every response must advertise the addresses of the listener that the client used."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator, Mapping
 from typing import Any, Final

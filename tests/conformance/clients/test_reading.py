@@ -1,7 +1,5 @@
 """Tests for serving fetches directly from files, and from a replica in the consumer's rack."""
 
-from __future__ import annotations
-
 import os
 import time
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for config changes and record deletion while third-party clients are running."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from pathlib import Path

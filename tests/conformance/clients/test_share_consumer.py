@@ -1,7 +1,5 @@
 """Tests for librdkafka's share consumer on a new single-broker cluster, with request capture and a quota."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

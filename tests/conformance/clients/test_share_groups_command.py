@@ -1,7 +1,5 @@
 """Tests for kafka-share-groups.sh with a librdkafka share consumer as the member. Kafka's own tool prints the same output."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path

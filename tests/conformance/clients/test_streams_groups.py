@@ -1,7 +1,5 @@
 """Tests for streams groups on a running cluster: internal topics and kafka-streams-groups.sh."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

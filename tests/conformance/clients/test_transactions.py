@@ -1,7 +1,5 @@
 """Tests for third-party transactional producers. Only committed records are read, each exactly once."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 from typing import Any

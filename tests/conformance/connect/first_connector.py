@@ -6,8 +6,6 @@ The script counts clicks, saves screenshots in FOLDER, and searches the UI, its 
 """
 
 # ruff: noqa: T201
-from __future__ import annotations
-
 import os
 import sys
 import tempfile

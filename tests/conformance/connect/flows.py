@@ -1,7 +1,5 @@
 """Data flows for the Connect checker. Each flow writes numbered data and reports whether all of it has arrived."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from random import Random

@@ -8,8 +8,6 @@ recording.
 """
 
 # ruff: noqa: T201
-from __future__ import annotations
-
 import argparse
 import logging
 import shutil

@@ -1,7 +1,5 @@
 """Runs Debian's PostgreSQL on a free loopback port, with logical decoding and a password."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Extracts a recording's contents so that tests can search it for passwords."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.analysis.recording.blocks import read_blocks

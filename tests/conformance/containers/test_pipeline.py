@@ -1,7 +1,5 @@
 """One pipeline of six services with default client ids looks the same on the host, on a bridge and behind a proxy."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import shutil

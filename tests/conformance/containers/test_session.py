@@ -1,7 +1,5 @@
 """A session of ``kafkalab compose up``, with the real relay and a stand-in for ``docker``, through two rebuilds and a crash."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

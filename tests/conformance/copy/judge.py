@@ -4,8 +4,6 @@ read with librdkafka.
     python -m tests.conformance.copy.judge --seed 1 --records 100000
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 import subprocess

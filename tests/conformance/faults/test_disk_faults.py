@@ -1,7 +1,5 @@
 """Tests for full disks, disk failures and power loss under load, and their effect on clients."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Tests for killing nodes under load. Acknowledged records must survive, in order and without duplicates."""
 
-from __future__ import annotations
-
 import os
 import signal
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for a cluster limited to 256 open files, the default in macOS shells."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for file errors in one partition. Only that replica is affected, and only until its files are usable again."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for network partitions, network delays and clock skew under load."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that an undecodable record stops only the coordinator for the partition that contains the record."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

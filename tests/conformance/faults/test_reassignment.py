@@ -1,7 +1,5 @@
 """Tests for reassignment, manual leader election and broker unregistration while clients write."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that run the short scenarios on real nodes. ``kafkalab scenario all --live`` runs every scenario."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.simulator.scenarios.catalogue import find

@@ -1,7 +1,5 @@
 """Tests for starting a broker while no controllers are running."""
 
-from __future__ import annotations
-
 import logging
 import time
 

@@ -3,8 +3,6 @@
 Clusters are not shared, because a group member, transaction or connection left over from one test would cause a finding in a later test.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

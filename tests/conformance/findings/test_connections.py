@@ -1,7 +1,5 @@
 """Tests for findings about clients that send too many requests, reconnect too often, or use the wrong broker."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import closing, suppress

@@ -1,7 +1,5 @@
 """Tests for what the summary and the findings say about a record that a consumer failed on."""
 
-from __future__ import annotations
-
 import pytest
 from confluent_kafka import TopicPartition
 

@@ -1,7 +1,5 @@
 """Tests that the summary, the ledger, the request filter and the app agree on which group sent a real client's fetches."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

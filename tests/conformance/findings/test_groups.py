@@ -1,7 +1,5 @@
 """Tests for findings about consumer group misuse. Each finding uses the terminology of the client's library."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

@@ -1,7 +1,5 @@
 """Tests that a rebalance or a killed coordinator causes no findings for applications with default settings."""
 
-from __future__ import annotations
-
 import copy
 import shutil
 import subprocess

@@ -2,8 +2,6 @@
 any findings.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import closing
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for findings about rejected requests, with real clients."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

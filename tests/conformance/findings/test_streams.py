@@ -1,7 +1,5 @@
 """Tests for findings, the ``expire`` rule and "Why?" with scripted stream threads."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from typing import Any

@@ -1,7 +1,5 @@
 """Compares the keys of real Streams applications, whose inputs have the same keys in different partitions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Reads the stores of real Streams applications, which get records of one key at 1, 5 and 70 s."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for findings about stuck clients. A stuck client either receives no data or keeps receiving the same data."""
 
-from __future__ import annotations
-
 import socket
 import time
 

@@ -1,7 +1,5 @@
 """Tests for client summaries and the findings derived from gaps in them."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

@@ -2,8 +2,6 @@
 implementation are killed under load.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

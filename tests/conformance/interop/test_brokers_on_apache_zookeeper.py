@@ -1,7 +1,5 @@
 """Tests that KafkaLab brokers run on Apache ZooKeeper 3.8.4 and write the same znodes as Kafka 3.9.2."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Tests for Apache Kafka 3.9 brokers on KafkaLab's ZooKeeper ensemble, while the ensemble leader and the controller are killed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

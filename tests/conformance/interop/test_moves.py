@@ -1,7 +1,5 @@
 """Tests for reassignment between KafkaLab and Apache Kafka brokers under load, using Kafka's tools and either kind of controller."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

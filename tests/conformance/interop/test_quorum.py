@@ -1,7 +1,5 @@
 """Tests for elections, replication and snapshot transfer in a quorum of two KafkaLab controllers and one Apache Kafka controller."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import re

@@ -1,7 +1,5 @@
 """Tests for an Apache Kafka broker in a secured KafkaLab cluster. Java clients connect to the secured listeners of both implementations."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Tests for share groups in a mixed cluster. Both kinds of coordinator must respond identically and take over from each other."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from pathlib import Path

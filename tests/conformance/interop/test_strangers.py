@@ -1,7 +1,5 @@
 """Tests for nodes with the wrong cluster id or a duplicate node id. Both implementations reject them with Kafka's error code."""
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 

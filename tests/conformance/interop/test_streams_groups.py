@@ -1,7 +1,5 @@
 """Tests for streams groups in a mixed cluster. Both kinds of broker must respond identically and take over each other's groups."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterator, Mapping
 from typing import Any

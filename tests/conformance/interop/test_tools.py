@@ -1,7 +1,5 @@
 """Tests that Kafka's tools print identical output, including errors, for KafkaLab and Apache Kafka clusters."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Tests for dynamic voters (KIP-853). A running quorum moves from an Apache Kafka controller to KafkaLab controllers and back."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Iterator, Sequence

@@ -1,8 +1,6 @@
 """Runs Apache Kafka's own tests on KafkaLab's nodes, and compares the outcomes with not-passing.toml."""
 
 # ruff: noqa: T201
-from __future__ import annotations
-
 import argparse
 import itertools
 import os

@@ -1,7 +1,5 @@
 """Compiles the harness against Kafka's published JARs, and runs tests in JVMs."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

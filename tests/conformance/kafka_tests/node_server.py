@@ -5,8 +5,6 @@ JSON: ``{"method": NAME, ...arguments}`` calls a method of :class:`Node`, and th
 its connection closes.
 """
 
-from __future__ import annotations
-
 import base64
 import gc
 import importlib

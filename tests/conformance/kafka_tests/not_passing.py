@@ -1,7 +1,5 @@
 """Reads the table of Kafka's tests that do not pass on KafkaLab, and compares a run with it."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Keeps the outcomes of a run in a file, so that an interrupted run can resume."""
 
-from __future__ import annotations
-
 import json
 import threading
 from enum import StrEnum

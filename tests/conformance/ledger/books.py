@@ -1,7 +1,5 @@
 """Computes the expected counts from the clients' own records and a full read of the log, independently of the ledger."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Third-party producers and consumers for the ledger checker. The producers run in separate processes."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator, Mapping

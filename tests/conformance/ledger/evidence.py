@@ -6,8 +6,6 @@ This command replays the reports through the current ledger code, and prints the
 partition.
 """
 
-from __future__ import annotations
-
 import argparse
 import pickle
 import sys

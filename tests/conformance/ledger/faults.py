@@ -1,7 +1,5 @@
 """Faults for the ledger checker. Each function injects a fault while the producers are writing, and returns once the fault has ended."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress

@@ -7,8 +7,6 @@ producers' acknowledgements and a full read of the log. The seed determines the 
 mismatches is saved to a file; see :mod:`tests.conformance.ledger.evidence`.
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import sys

@@ -1,7 +1,5 @@
 """Tests that run a few rounds of the ledger checker, with faults whose outcome does not depend on timing."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.conformance.ledger.clients import KINDS, PATIENCE_MS

@@ -1,7 +1,5 @@
 """Tests for the ledger on a live cluster with real clients."""
 
-from __future__ import annotations
-
 import logging
 import os
 import signal

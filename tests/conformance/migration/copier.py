@@ -4,8 +4,6 @@ This runs as a separate process, which the caller replaces if it fails or hangs:
 its timeout after the group coordinator has stopped.
 """
 
-from __future__ import annotations
-
 import sys
 
 from confluent_kafka import Consumer, Producer, TopicPartition

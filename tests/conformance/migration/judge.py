@@ -9,8 +9,6 @@ With --kills, each step is interrupted at a random point by killing one node or 
     python -m tests.conformance.migration.judge --seed 1 --count 3 --kills
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import shlex

@@ -1,7 +1,5 @@
 """librdkafka clients that run throughout a migration: a producer of numbered records and a transactional copier."""
 
-from __future__ import annotations
-
 import logging
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for migrating under load, and for killing the whole process at every migration step."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

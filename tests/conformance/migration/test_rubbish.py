@@ -1,7 +1,5 @@
 """Tests for migrating a ZooKeeper tree that contains invalid data written by an operator."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

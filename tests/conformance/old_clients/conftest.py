@@ -1,7 +1,5 @@
 """Cluster fixtures for testing the API versions removed in Kafka 4.0. There is one cluster for each mode that supports those versions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

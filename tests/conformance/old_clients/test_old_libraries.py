@@ -1,7 +1,5 @@
 """Tests that client libraries using removed API versions can produce, consume and commit."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that brokers, request capture, the ledger and rules handle the API versions removed in Kafka 4.0."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

@@ -4,8 +4,6 @@
 tool's command lines run in order.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 from pathlib import Path

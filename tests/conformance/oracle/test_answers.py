@@ -4,8 +4,6 @@ The requests were observed from real clients and tools: security APIs with secur
 members.
 """
 
-from __future__ import annotations
-
 import struct
 import time
 import uuid

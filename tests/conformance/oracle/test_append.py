@@ -1,7 +1,5 @@
 """Tests that compare responses and log contents with Apache Kafka for valid and invalid produce requests."""
 
-from __future__ import annotations
-
 import re
 import struct
 import time

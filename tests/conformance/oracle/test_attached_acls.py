@@ -1,7 +1,5 @@
 """Attaches to Apache Kafka as users with few permissions, and checks that the app says what is missing."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager

@@ -1,7 +1,5 @@
 """Tests that Apache Kafka and KafkaLab respond identically to the same requests under the same ACLs."""
 
-from __future__ import annotations
-
 import random
 import uuid
 from typing import Any

@@ -4,8 +4,6 @@ There are two exceptions: the delete horizons of tombstones and markers depend o
 by different libraries.
 """
 
-from __future__ import annotations
-
 import random
 import shutil
 import time

@@ -3,8 +3,6 @@
 Record deletion is compared in the same way.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from typing import Any, Final

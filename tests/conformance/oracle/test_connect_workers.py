@@ -1,7 +1,5 @@
 """Tests two Connect workers with file connectors while a worker and a broker are killed, in a short run of the Connect checker."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that Apache Kafka can serve a log directory written by KafkaLab, and vice versa."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterable
 from functools import partial

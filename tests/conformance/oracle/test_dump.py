@@ -1,7 +1,5 @@
 """Tests that Kafka's DumpLogSegments reads every file KafkaLab writes, and that our dump-log prints the same output."""
 
-from __future__ import annotations
-
 import io
 import itertools
 import shutil

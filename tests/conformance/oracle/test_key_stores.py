@@ -1,7 +1,5 @@
 """Tests that Java accepts a secure cluster's key stores, and that KafkaLab reads key stores created by keytool."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

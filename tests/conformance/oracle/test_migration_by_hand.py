@@ -1,7 +1,5 @@
 """Tests for Kafka's documented migration procedure with our scripts and properties files, starting from a broker on Apache ZooKeeper."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

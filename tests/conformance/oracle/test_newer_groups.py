@@ -1,7 +1,5 @@
 """Tests that the share group and streams group tools match Kafka's output, against an Apache Kafka node and clients."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path

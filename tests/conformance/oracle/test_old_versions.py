@@ -1,7 +1,5 @@
 """Compares the API versions that Kafka 4.0 removed with Apache Kafka 3.9 in ZooKeeper mode."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

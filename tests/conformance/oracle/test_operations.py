@@ -1,7 +1,5 @@
 """Tests that the group, transaction, partition and quorum tools match Kafka's output on the same cluster."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

@@ -5,8 +5,6 @@ ignores it). Second, the last known leader can be reelected only if it is still 
 known leader, whereas Kafka stores -1 when a leaderless partition loses a replica.
 """
 
-from __future__ import annotations
-
 import subprocess
 import uuid
 from collections.abc import Iterable

@@ -5,8 +5,6 @@ The files in ``config`` match Kafka's distribution, except that they use free po
 required jars from that distribution.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

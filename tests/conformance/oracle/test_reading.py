@@ -9,8 +9,6 @@ KafkaLab's timestamp lookups continue past a segment whose records have all been
 Kafka returns UNKNOWN_SERVER_ERROR for them.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import time

@@ -1,7 +1,5 @@
 """Tests that compare the producer, consumer and file-reading tools with Apache Kafka's, using the same arguments."""
 
-from __future__ import annotations
-
 import json
 import struct
 from collections.abc import Iterator

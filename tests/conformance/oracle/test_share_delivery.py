@@ -1,7 +1,5 @@
 """Tests that KafkaLab and Apache Kafka 4.4 behave identically for share requests and for VerifiableShareConsumer."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack

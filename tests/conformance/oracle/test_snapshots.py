@@ -1,7 +1,5 @@
 """Tests that KafkaLab and Apache Kafka can start from each other's snapshots, and that Kafka's tools can read them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

@@ -2,8 +2,6 @@
 4.4 tool.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Tests that Apache Kafka and KafkaLab respond identically to the same sequence of transactional writes."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from typing import Any

@@ -3,8 +3,6 @@
 The requests use past, current and future producer epochs, with and without transaction version 2.
 """
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Tests that compare the ensemble with Apache ZooKeeper 3.8.4, and run ZooKeeper's shell against it."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that ZooKeeper's shell and ours print the same output for the same commands against Apache ZooKeeper."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for sending malformed data to a cluster while another client continues to work."""
 
-from __future__ import annotations
-
 import socket
 import struct
 from collections.abc import Iterator

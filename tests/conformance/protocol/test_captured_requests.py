@@ -1,7 +1,5 @@
 """Tests for capturing client requests and reporting the status of each response."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

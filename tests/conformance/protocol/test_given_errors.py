@@ -1,7 +1,5 @@
 """Tests for a broker's telemetry about the requests it handled and the errors it returned."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

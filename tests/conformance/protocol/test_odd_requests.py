@@ -3,8 +3,6 @@
 A seed determines the requests. Each must get a response or a closed connection, no handler may crash, and both nodes must keep running.
 """
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for a cluster that advertises the APIs and versions of an older release."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """Tests for ApiVersions v5, TxnOffsetCommit v6 and DeleteGroups v3. Each case runs against KafkaLab and Apache Kafka 4.4."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Repeats each puzzle's outcome, and its fix, with real clients on a real cluster. The puzzles' own clients are models."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
 from typing import Any

@@ -1,7 +1,5 @@
 """One small cluster per test file. Each test starts with no rules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the preset faults with confluent-kafka and kafka-python."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

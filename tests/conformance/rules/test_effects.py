@@ -1,7 +1,5 @@
 """Tests for how each rule effect and condition affects requests on the wire."""
 
-from __future__ import annotations
-
 import pickle
 import uuid
 from collections.abc import Iterator

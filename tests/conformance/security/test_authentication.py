@@ -1,7 +1,5 @@
 """Tests that clients authenticate as the right principal with every protocol and mechanism."""
 
-from __future__ import annotations
-
 import random
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for ACL and quota enforcement. With the ``oracle`` marker, the same tests run against Apache Kafka."""
 
-from __future__ import annotations
-
 import time
 from importlib import import_module
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that the request capture never keeps a secret in memory, regardless of how the secret was sent."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator
 from pathlib import Path

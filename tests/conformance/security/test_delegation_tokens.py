@@ -1,7 +1,5 @@
 """Tests for the delegation token life cycle on a cluster with an authorizer."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that client and listener misconfigurations are rejected and explained without revealing secrets."""
 
-from __future__ import annotations
-
 import logging
 import socket
 import ssl

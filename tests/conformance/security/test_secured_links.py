@@ -1,7 +1,5 @@
 """Tests for inter-node connections that require TLS and SASL."""
 
-from __future__ import annotations
-
 import json
 import threading
 from base64 import b64decode

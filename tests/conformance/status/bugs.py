@@ -1,7 +1,5 @@
 """The scenario in which a correct service and buggy ones run beside an unrelated rule, and the status that each must get."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import dropwhile

@@ -1,7 +1,5 @@
 """Builds the programs in ``services``. A build is cached outside the checkout until its sources change."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Runs a sink connector as a service of the matrix. It copies orders to a file, and its task fails on an order that is not JSON."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The scenario in which correct services go through a broker kill and two rebalances."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """What the matrix must know about each correct program, to run it and to tell true statements about it from false ones."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

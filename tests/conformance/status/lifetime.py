@@ -1,7 +1,5 @@
 """The scenario in which correct programs are sampled once a second, from their start through the faults to their exit."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, nullcontext
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Makes a process short of CPU time without using any."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager

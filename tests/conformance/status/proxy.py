@@ -1,7 +1,5 @@
 """A TCP proxy in front of the brokers. It replaces their addresses in responses, so that clients never connect to them directly."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator, Mapping

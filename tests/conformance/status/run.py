@@ -1,7 +1,5 @@
 """Feeds services steadily, and records what KafkaLab says about them."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

@@ -16,8 +16,6 @@ Every program in ``services`` follows the same contract:
 - It closes its clients and exits when its standard input ends.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

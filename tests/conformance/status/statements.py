@@ -1,7 +1,5 @@
 """Finds the false statements about a correct program, by comparing each sample with what the program itself reported."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Freezes real services in their handlers for two minutes, while the cluster waits at breakpoints."""
 
-from __future__ import annotations
-
 import json
 import math
 import re

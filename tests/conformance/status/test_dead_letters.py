@@ -1,7 +1,5 @@
 """Tests that dead letters from real Spring Kafka, Streams and Connect are recognized, and that a resent one is processed."""
 
-from __future__ import annotations
-
 import json
 from contextlib import contextmanager
 

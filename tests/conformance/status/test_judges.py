@@ -1,7 +1,5 @@
 """Tests that the matrix accepts a right history of statuses and rejects the wrong ones."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

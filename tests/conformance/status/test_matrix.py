@@ -1,7 +1,5 @@
 """Tests the status of real services, each in its own process. One test covers a whole run, and reports every wrong cell."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that the Spring Boot guide shows what KafkaLab prints about a real listener."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

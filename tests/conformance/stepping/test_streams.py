@@ -1,7 +1,5 @@
 """Steps a real Kafka Streams application that has lost its state directory."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Callable, Iterator

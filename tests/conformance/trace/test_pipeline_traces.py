@@ -1,7 +1,5 @@
 """Compares traces with the logs of the services in a pipeline, which loses a broker while it runs."""
 
-from __future__ import annotations
-
 import json
 import random
 import shutil

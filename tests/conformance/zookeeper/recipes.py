@@ -6,8 +6,6 @@ The seed determines which servers the clients use and when the leader is killed.
 timing.
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import tempfile

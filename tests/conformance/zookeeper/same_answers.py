@@ -7,8 +7,6 @@ paths and truncated frames. Zxids and session ids must map one-to-one between th
 not compared.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import tempfile

@@ -1,7 +1,5 @@
 """Tests for ZooKeeper-mode brokers from the perspective of clients and operators."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

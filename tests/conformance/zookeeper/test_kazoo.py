@@ -1,7 +1,5 @@
 """Tests for the ensemble with the kazoo client."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

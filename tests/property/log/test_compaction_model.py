@@ -1,7 +1,5 @@
 """Model-based tests for compaction. The latest record for each key survives any sequence of writes, cleanings, interruptions and kills."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from pathlib import Path

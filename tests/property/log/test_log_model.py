@@ -1,7 +1,5 @@
 """Model-based tests for the log. The model is a list of records, and it also tracks which data the disk may have lost."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from pathlib import Path

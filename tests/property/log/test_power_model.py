@@ -1,7 +1,5 @@
 """Model-based tests for the log on a disk that can fill up or lose power at any time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

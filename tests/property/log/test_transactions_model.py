@@ -1,7 +1,5 @@
 """Model-based tests for transactions in a replicated log. read_committed consumers must see exactly the committed records."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from pathlib import Path

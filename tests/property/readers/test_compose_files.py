@@ -1,7 +1,5 @@
 """Tests that any Compose file either yields a cluster on loopback or is rejected with a message."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -2,8 +2,6 @@
 bounded.
 """
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Fuzzes the splitting of a program's bytes into lines."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Fuzzes the readers of exceptions and log lines in a program's output."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

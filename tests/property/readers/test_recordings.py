@@ -1,7 +1,5 @@
 """Tests that a recording with valid checksums and arbitrary data is opened or rejected within the memory cap."""
 
-from __future__ import annotations
-
 import math
 import random
 from pathlib import Path

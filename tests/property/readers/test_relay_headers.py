@@ -1,7 +1,5 @@
 """Fuzzes the parser of the relay's header."""
 
-from __future__ import annotations
-
 import random
 from ipaddress import ip_address
 

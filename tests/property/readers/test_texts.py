@@ -1,7 +1,5 @@
 """Tests that any filter, text command or lesson file is either parsed or rejected with the parser's own error."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that malformed ZooKeeper frames never crash the server, the capture or the reply decoder."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Runs Apache Kafka's servers and tools, downloaded with Maven, as the reference implementation."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Runs individual Apache Kafka nodes in a quorum with nodes of another implementation."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import time

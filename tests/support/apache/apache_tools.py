@@ -1,7 +1,5 @@
 """Runs Apache Kafka's command-line tools. A tool is identified by its script name without the ``kafka-`` prefix and ``.sh`` suffix."""
 
-from __future__ import annotations
-
 import base64
 import subprocess
 import threading

@@ -1,7 +1,5 @@
 """Provides the Connect and word count jars for tests. Maven fetches them, so KafkaLab itself contacts only the test's own server."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 from collections.abc import Iterator

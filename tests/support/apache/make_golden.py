@@ -1,7 +1,5 @@
 """Regenerates ``tests/data/golden`` with Apache Kafka: ``python -m tests.support.apache.make_golden``. Needs a JDK and Maven."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Resolves jars with Maven."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import tempfile

@@ -1,7 +1,5 @@
 """Helpers for administration tests. They create consumers, as well as topics whose records have known ages."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """A confluent-kafka consumer in a process of its own, which a test can kill."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Consumer helpers that tolerate a broker learning about a topic slightly later than the others."""
 
-from __future__ import annotations
-
 import time
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """Writes varied sample records for copy tests, and reads the source and target with librdkafka."""
 
-from __future__ import annotations
-
 import random
 import time
 from collections.abc import Mapping

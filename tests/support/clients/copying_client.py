@@ -5,8 +5,6 @@ restarted application; initializing the producer ends the open transaction. If l
 """
 
 # ruff: noqa: T201
-from __future__ import annotations
-
 import faulthandler
 import random
 import sys

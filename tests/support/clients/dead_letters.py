@@ -1,7 +1,5 @@
 """Builds the headers of dead letters, and reads dead letters."""
 
-from __future__ import annotations
-
 import threading
 
 from kafkalab import Lab

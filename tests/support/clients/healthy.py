@@ -3,8 +3,6 @@
 They run until STOP_FILE exists, and then shut down gracefully. The group is named after the topic.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import sys

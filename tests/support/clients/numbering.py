@@ -9,8 +9,6 @@ The script reads commands from stdin, and ends each response with the line ``don
 - ``close`` closes all producers.
 """
 
-from __future__ import annotations
-
 import itertools
 import queue
 import sys

@@ -1,7 +1,5 @@
 """Sends Produce, Fetch and offset requests in the formats used by clients older than Kafka 0.11. All requests target partition 0."""
 
-from __future__ import annotations
-
 import struct
 import zlib
 from typing import Any

@@ -1,7 +1,5 @@
 """Helpers that create files, groups and transactions for testing the cluster administration tools."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import time

@@ -1,7 +1,5 @@
 """Encodes metrics in the format that clients push: OpenTelemetry's ``MetricsData``, serialized as protobuf."""
 
-from __future__ import annotations
-
 import struct
 
 

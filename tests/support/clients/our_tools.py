@@ -1,7 +1,5 @@
 """Runs KafkaLab's command-line tools in the test process, and compares their output with that of Apache Kafka's tools."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

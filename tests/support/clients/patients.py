@@ -1,7 +1,5 @@
 """Real clients for testing findings, and helpers that wait for a finding."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 from contextlib import ExitStack, suppress

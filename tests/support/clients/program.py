@@ -1,7 +1,5 @@
 """Runs a client in a separate process that tests can kill and restart."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path

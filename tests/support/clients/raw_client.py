@@ -1,7 +1,5 @@
 """A client that sends the exact requests and versions a test specifies, and decodes the responses."""
 
-from __future__ import annotations
-
 import itertools
 import socket
 import struct

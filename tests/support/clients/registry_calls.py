@@ -1,7 +1,5 @@
 """Calls the REST API of a lab's schema registry."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Lets a test use one request body for several APIs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from typing import Any

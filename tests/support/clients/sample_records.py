@@ -1,7 +1,5 @@
 """Sample records written by librdkafka, for the record-reading tests and benchmark."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from typing import Any

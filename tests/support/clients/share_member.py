@@ -1,7 +1,5 @@
 """A scripted share group member. It sends exactly the ShareFetch and ShareAcknowledge requests that a test specifies."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any

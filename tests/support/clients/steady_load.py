@@ -1,7 +1,5 @@
 """Produces a steady stream of numbered records, and checks that acknowledged records are stored once and in order."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Simulates the coordinator requests of a stream thread with ``group.protocol=streams``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

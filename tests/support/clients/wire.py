@@ -1,7 +1,5 @@
 """A connection that sends requests without waiting for responses, and request builders for the capture tests."""
 
-from __future__ import annotations
-
 import itertools
 import socket
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """A ZooKeeper client without validation or retries, so that the server receives exactly the frames a test specifies."""
 
-from __future__ import annotations
-
 import socket
 from typing import Self
 

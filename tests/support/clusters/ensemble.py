@@ -1,7 +1,5 @@
 """ZooKeeper servers in threads, without brokers or a host."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Self

@@ -5,8 +5,6 @@ The ``Read`` user may read topics, groups and transactional ids whose names star
 cluster. No ACL grants access to "secret".
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager

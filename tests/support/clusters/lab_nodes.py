@@ -1,7 +1,5 @@
 """Runs individual KafkaLab nodes in a quorum with nodes of another implementation."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from types import TracebackType

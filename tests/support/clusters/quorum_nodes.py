@@ -1,7 +1,5 @@
 """A controller quorum that uses real sockets and files. Tests act as a peer and send requests to the controllers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """Builds quorum requests from the fields that a test specifies."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalab.engine.common.ids import METADATA_TOPIC

@@ -1,7 +1,5 @@
 """Retention settings for clusters that receive records with fixed timestamps."""
 
-from __future__ import annotations
-
 from typing import Final
 
 LATE_RETENTION: Final = {"log.initial.task.delay.ms": "3600000", "log.retention.check.interval.ms": "3600000"}

@@ -1,7 +1,5 @@
 """Clusters whose secured listeners are configured as in a ``server.properties`` file, plus the matching client settings."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """One broker with a ``jobs`` topic of ten records, and a share group ``g`` whose members the test controls directly."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any

@@ -5,8 +5,6 @@ tests' clients, now or when it expires, and must be undone. The ``restored_clust
 transactions and faults of nodes.
 """
 
-from __future__ import annotations
-
 import time
 import weakref
 from collections.abc import Iterator

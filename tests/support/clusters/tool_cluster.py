@@ -1,7 +1,5 @@
 """A cluster for the administrative tools: two brokers, an authorizer, a SASL listener, and the topic ``orders``."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Identically configured Apache Kafka and KafkaLab clusters, each with three brokers and three controllers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

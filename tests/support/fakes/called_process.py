@@ -1,7 +1,5 @@
 """A child process for channel tests, with functions that return, raise, print or block."""
 
-from __future__ import annotations
-
 import errno
 import sys
 import threading

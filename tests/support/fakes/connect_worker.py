@@ -6,8 +6,6 @@ has two connectors: the source ``src``, whose password was changed, and the sink
 deleted.
 """
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterable, Sequence

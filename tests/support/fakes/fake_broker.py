@@ -1,7 +1,5 @@
 """A broker with scripted responses, for testing client code."""
 
-from __future__ import annotations
-
 import socket
 import struct
 import threading

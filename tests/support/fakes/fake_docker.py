@@ -1,7 +1,5 @@
 """A stand-in for the ``docker`` command. It logs its calls, and answers from a JSON file. Run as a script, this module is that command."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

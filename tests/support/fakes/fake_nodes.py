@@ -1,7 +1,5 @@
 """Fake nodes that only report state changes, for testing the host in isolation."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

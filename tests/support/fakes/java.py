@@ -1,7 +1,5 @@
 """A fake Java installation and Maven repository, so that tests need neither a JVM nor the network."""
 
-from __future__ import annotations
-
 import hashlib
 import importlib.util
 import sys

@@ -1,7 +1,5 @@
 """A poller for a synthetic cluster of any size, with a fake clock and without sockets or threads."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import Executor, Future

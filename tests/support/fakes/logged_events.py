@@ -1,7 +1,5 @@
 """Logs the events emitted by the component under test, in the same way as the cluster host."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.lab.watchers.event_log import EventLog

@@ -1,7 +1,5 @@
 """A clock that moves only when the test says so."""
 
-from __future__ import annotations
-
 import heapq
 import itertools
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Builds the stack that the Python hook would report for a program whose running lines are marked."""
 
-from __future__ import annotations
-
 import re
 from textwrap import dedent
 

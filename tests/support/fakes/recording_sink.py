@@ -1,7 +1,5 @@
 """Telemetry sinks: one records everything, and the other discards everything."""
 
-from __future__ import annotations
-
 from typing import TypeVar
 
 from kafkalab.engine.telemetry.events import Event

@@ -2,8 +2,6 @@
 use.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import socket

@@ -1,7 +1,5 @@
 """A disk that syncs when the test says so."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 

@@ -4,8 +4,6 @@ faults.
 ``python -m tests.support.fakes.zab_ensemble --seed 0 --count 1000`` runs 1,000 schedules.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

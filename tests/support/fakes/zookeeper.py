@@ -1,7 +1,5 @@
 """Runs the real ZooKeeper server code without sockets, files or elections. ZAB is replaced by a plain list of transactions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from random import Random
 from typing import Any

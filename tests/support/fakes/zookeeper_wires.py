@@ -1,7 +1,5 @@
 """Connects the real ZooKeeper client to a :class:`MemoryEnsemble` through in-memory connections that tests can drop."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from random import Random
 

@@ -1,7 +1,5 @@
 """Walks the objects that some roots keep alive, and attributes each to the attribute that holds it."""
 
-from __future__ import annotations
-
 import gc
 from collections import Counter, deque
 from collections.abc import Container, Iterable, Iterator

@@ -3,8 +3,6 @@
 The nodes are the simulator's, with real files. Request capture, the ledger and the findings are those of a real cluster.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Runs a function in a process that has its own network and process ids, so that nothing it starts can reach or outlive the test."""
 
-from __future__ import annotations
-
 import os
 import pickle
 import shutil

@@ -4,8 +4,6 @@ With Docker Engine, the bridge is on the host, and containers reach the host at 
 is in a virtual machine that has no link to the host, and a proxy connects to the host's loopback on the containers' behalf.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import subprocess

@@ -1,7 +1,5 @@
 """Finds the commands in a release's README and manual, and reads the list of those that were released."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import NamedTuple

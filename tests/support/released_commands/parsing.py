@@ -1,7 +1,5 @@
 """Parses a documented command with the real parser of ``kafkalab`` or of one of Kafka's tools."""
 
-from __future__ import annotations
-
 import shlex
 from contextlib import closing
 

@@ -3,8 +3,6 @@
 The addresses in the command are replaced by those of clusters that the same source tree starts on free ports.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -3,8 +3,6 @@
 A recorded status is valid only for the treatment that it was recorded with. After changing one, record the affected commands again.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Checks a window or dialog for screen reader and keyboard accessibility."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import (

@@ -1,7 +1,5 @@
 """Finds where the cards and buttons of the topic diagram's outer columns are."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from kafkalab.ui.features.flow.controls import PRESS

@@ -1,7 +1,5 @@
 """Parses each translation catalog once per process. Parsing them takes far longer than most tests that switch the language."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Helpers that navigate the UI with simulated mouse clicks."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget

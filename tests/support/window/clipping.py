@@ -1,7 +1,5 @@
 """Finds labels, buttons, tabs and column headings whose text is cut off."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from PySide6.QtCore import QPoint, Qt

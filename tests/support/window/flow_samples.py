@@ -1,7 +1,5 @@
 """Sample projects and input helpers for the Flow view."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from PySide6.QtCore import Qt

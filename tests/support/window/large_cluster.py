@@ -1,7 +1,5 @@
 """Synthetic telemetry of a large attached cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Final
 

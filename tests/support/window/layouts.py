@@ -1,7 +1,5 @@
 """Detects layout feedback loops, which keep a layout from ever stabilizing."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject

@@ -6,8 +6,6 @@ If there is no display, the script uses Qt's offscreen platform. It prints the t
 It exits with status 1 if a step points at something that is not in view, or if a step's own solution gets a remark.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -1,7 +1,5 @@
 """Checks that what a lesson step or a tour stop points at can be seen."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QRect
 
 from kafkalab.lessons.view import Phase

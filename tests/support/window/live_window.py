@@ -4,8 +4,6 @@ Import both fixtures into a test module: ``window_lab`` is shared by the module,
 needs a different cluster defines its own ``window_lab``.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Sample logs for the log view. They are supplied as telemetry for partition orders-0 of a sample cluster."""
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from kafkalab.engine.common.ids import TopicPartition

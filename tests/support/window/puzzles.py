@@ -1,7 +1,5 @@
 """Plays puzzles in the window, through its buttons."""
 
-from __future__ import annotations
-
 from kafkalab.puzzles.catalogue import find_puzzle
 from kafkalab.ui.features.puzzles.feature import PUZZLE
 from kafkalab.ui.features.puzzles.page import PuzzlePage

@@ -1,7 +1,5 @@
 """Telemetry of a program named ``flights``, which fails on a record that lacks a field."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey, Stream

@@ -1,7 +1,5 @@
 """Fills the Schemas page, for tests that visit every page."""
 
-from __future__ import annotations
-
 from urllib.parse import quote
 
 from kafkalab import Lab

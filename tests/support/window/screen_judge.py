@@ -3,8 +3,6 @@
 A mismatch is a failure only if it persists, because updates take time to reach the UI and clients take time to find a new leader.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import Counter

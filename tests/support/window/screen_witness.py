@@ -4,8 +4,6 @@ The clients report a few times per second. They use third-party libraries that c
 process to avoid bringing down the cluster. A crashed client is restarted.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Visits every view and dialog in a window and collects the displayed text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from unittest.mock import patch

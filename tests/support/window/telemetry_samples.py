@@ -4,8 +4,6 @@
 restart nodes. ``feed`` passes new telemetry to a model, as the hub's reader would.
 """
 
-from __future__ import annotations
-
 import io
 import pickle
 from collections.abc import Callable, Mapping, Sequence

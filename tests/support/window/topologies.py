@@ -1,7 +1,5 @@
 """Helpers for the Streams application page: real topologies in a JVM, large random topologies, and a parser for the drawn graph."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """A sample web page, and a reader for exported ones."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from html.parser import HTMLParser
 from typing import Final

@@ -1,7 +1,5 @@
 """Drives the desktop app with a generator script that yields each condition to wait for."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Generator
 from pathlib import Path

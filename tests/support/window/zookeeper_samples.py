@@ -1,7 +1,5 @@
 """Synthetic telemetry for a cluster in ZooKeeper mode. Broker N has session 0x100 + N on server 200 + N."""
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from kafkalab.engine.telemetry import events as ev

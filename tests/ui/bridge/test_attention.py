@@ -1,7 +1,5 @@
 """Tests for detecting whether anybody is watching a window."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QEvent, QPointF, Qt
 from PySide6.QtGui import QMouseEvent

@@ -1,7 +1,5 @@
 """Tests for the bridge, which receives telemetry through the pump and sends commands through the gateway."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

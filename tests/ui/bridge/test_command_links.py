@@ -1,7 +1,5 @@
 """Tests the links to the commands of the macOS application."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the text of a command and of its variables."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Tests that a source file is opened only in an editor, whatever its path is."""
 
-from __future__ import annotations
-
 import os
 import sys
 

@@ -1,7 +1,5 @@
 """Tests how a terminal is chosen and started, and what its shell gets."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 import tempfile

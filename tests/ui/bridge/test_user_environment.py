@@ -1,7 +1,5 @@
 """Tests for the environment of a command that the app runs."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for recognizing Kafka terms in labels."""
 
-from __future__ import annotations
-
 import pickle
 
 import pytest

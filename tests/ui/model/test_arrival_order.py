@@ -1,7 +1,5 @@
 """Tests that the model converges to the cluster's state, no matter how the nodes' telemetry is delayed, interleaved or batched."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Tests that the built-in consumers which were added to a group are listed as one row."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.itemmodels.sidebar_rows import application_rows

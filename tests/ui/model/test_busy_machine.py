@@ -2,8 +2,6 @@
 that it was elected.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import levels as lv

@@ -1,7 +1,5 @@
 """Tests for the cluster model: states, leaders, health and consistent counts."""
 
-from __future__ import annotations
-
 import sys
 from itertools import pairwise
 

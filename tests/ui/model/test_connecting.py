@@ -1,7 +1,5 @@
 """Tests that each kind of client is offered either an address or a command that provides an address."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.endpoints import ListenerReach

@@ -1,7 +1,5 @@
 """Tests for the offsets of a replica whose last reports were missed."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import levels as lv

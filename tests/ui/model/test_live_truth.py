@@ -6,8 +6,6 @@ compared with an admin client's responses and the other clients' measurements. T
     KAFKALAB_TRUTH_SECONDS=1800 KAFKALAB_TRUTH_SEED=7 python -m pytest tests/ui/model/test_live_truth.py -o log_cli=true
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import time

@@ -1,7 +1,5 @@
 """Regression tests for incorrect information in the UI."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

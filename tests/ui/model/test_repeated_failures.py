@@ -1,7 +1,5 @@
 """Tests what the model says after one broker failure has followed another."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for cluster health between the last broker's unfencing and the first elections."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import events as ev

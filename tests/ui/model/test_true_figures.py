@@ -1,7 +1,5 @@
 """Tests that metrics and messages are accurate and consistent with each other."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

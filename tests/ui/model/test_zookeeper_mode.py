@@ -1,7 +1,5 @@
 """Tests for the model of a cluster in ZooKeeper mode."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import events as ev

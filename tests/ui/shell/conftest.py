@@ -1,7 +1,5 @@
 """Fixtures for sample cluster models and the window services that panels need."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

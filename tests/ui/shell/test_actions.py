@@ -1,7 +1,5 @@
 """Tests for the action registry and its buttons."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 

@@ -1,7 +1,5 @@
 """Tests for command dialogs: the commands they submit, the Python they show, and the errors they report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for validation in the topic creation dialog."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.features.topics.topic_dialogs import parse_configs, topic_name_error

@@ -1,7 +1,5 @@
 """Tests for the inspector's content, without widgets."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from math import nan
 

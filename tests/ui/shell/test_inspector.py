@@ -1,7 +1,5 @@
 """Tests for the inspector's rows when names and values do not fit."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

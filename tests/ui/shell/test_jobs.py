@@ -1,7 +1,5 @@
 """Tests for background jobs in the UI."""
 
-from __future__ import annotations
-
 import threading
 
 import pytest

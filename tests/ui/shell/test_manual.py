@@ -1,7 +1,5 @@
 """Tests for the dialog that shows the manual."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the command palette: searching, ranking and running entries."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QWidget

@@ -1,7 +1,5 @@
 """Tests that an export asks for confirmation before overwriting a file, and never replaces a file with partial output."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the rows of the segment table."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.features.topics.segment_rows import segment_rows, segment_state
 from kafkalab.ui.model.cluster import ClusterModel

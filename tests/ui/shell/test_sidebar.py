@@ -1,7 +1,5 @@
 """Tests that the sidebar tree tracks the model without moving existing rows."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """Tests for common table behavior: filtering, sorting, columns, copying and export."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

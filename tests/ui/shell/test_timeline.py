@@ -1,7 +1,5 @@
 """Tests for the timeline's rows, filter and selection."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QPersistentModelIndex, Qt
 from PySide6.QtTest import QAbstractItemModelTester

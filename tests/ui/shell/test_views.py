@@ -1,7 +1,5 @@
 """Tests for the groups and clients views, with and without data."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """Tests for readable colors and fixed-width numbers."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtGui import QColor
 

@@ -1,7 +1,5 @@
 """Tests for the cost of changing the theme."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QEvent, QPoint
 from PySide6.QtWidgets import QApplication, QWidget

@@ -1,7 +1,5 @@
 """Tests for the shared form dialog: validation, keyboard handling and background work."""
 
-from __future__ import annotations
-
 import re
 import threading
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for mouse and keyboard input in the log view."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from functools import partial
 from pathlib import Path

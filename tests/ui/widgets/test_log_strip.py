@@ -1,7 +1,5 @@
 """Tests for the shapes of a log and of its pins, without Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for moving between hit regions with the arrow keys."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QRectF
 
 from kafkalab.ui.model.core.links import Link

@@ -1,7 +1,5 @@
 """Tests that names get enough space, and that a click outside a suggestion list is not lost."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QFontMetrics

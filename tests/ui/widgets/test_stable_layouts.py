@@ -1,7 +1,5 @@
 """Tests that responsive widgets reach a stable layout at every size."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot

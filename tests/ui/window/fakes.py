@@ -1,7 +1,5 @@
 """Fakes of the cluster and of the sample traffic."""
 
-from __future__ import annotations
-
 from kafkalab.client.security import ClusterAccess
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.telemetry.ring import Cursor, RequestRing, RingUpdate

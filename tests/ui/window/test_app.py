@@ -1,7 +1,5 @@
 """End-to-end tests for the app: options, startup errors, and a run with a real cluster."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

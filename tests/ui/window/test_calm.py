@@ -1,7 +1,5 @@
 """Tests for the limits on menus and tabs, for finding commands in everyday words, and for dismissing banners."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the Flow tab's caption in the whole window."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that a change that can make an attached cluster skip or delete records needs consent."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that the menus of items and pages stay short, and that what they leave out can still be found."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtWidgets import QMenu
 

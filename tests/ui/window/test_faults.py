@@ -1,7 +1,5 @@
 """Tests for triggering faults, elections and reassignments from menus, the palette and buttons."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any

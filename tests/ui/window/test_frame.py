@@ -1,7 +1,5 @@
 """Tests for window services shared by all features: lazy tabs, preferences, layouts, drag and drop, help, and keyboard access."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from pathlib import Path

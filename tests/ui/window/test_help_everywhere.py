@@ -1,7 +1,5 @@
 """Tests for glossary terms on pages and in the palette, and for the tour."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the fallback from Fcitx to IBus."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.app.input_method import fallback_variables

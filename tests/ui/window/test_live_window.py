@@ -1,7 +1,5 @@
 """Tests for the window shell with a real cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.bridge.calls import call, parse_order

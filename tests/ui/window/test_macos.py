@@ -1,7 +1,5 @@
 """Tests for the conventions of macOS that can be checked on any system: menu roles, reserved shortcuts and pinching."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import SimpleNamespace
 

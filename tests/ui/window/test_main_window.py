@@ -1,7 +1,5 @@
 """Tests for the main window with a sample cluster model and a fake host."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Tests that a minimized window skips traffic-driven view updates, and catches up when restored."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

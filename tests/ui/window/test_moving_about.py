@@ -1,7 +1,5 @@
 """Tests for page navigation: Back, Find, what stays visible, and keyboard focus."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QLineEdit

@@ -1,7 +1,5 @@
 """Tests a window that already shows topics while its cluster has no address, as when the brokers are still loading their logs."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that the diagrams show a recording of format 1, which lacks the events and gauges that were added for them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that the summary, the HTTP API and every page agree on each application's status and lag, both live and rewound."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

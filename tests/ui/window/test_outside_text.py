@@ -1,7 +1,5 @@
 """Tests the whole UI with markup and control characters in every name that a client or user can choose."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import closing

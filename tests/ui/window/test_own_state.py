@@ -1,7 +1,5 @@
 """Tests that what the user sets for one topic, partition or group is not applied to the next. The cluster is a fake."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.records.reading.query import Start

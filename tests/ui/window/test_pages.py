@@ -1,7 +1,5 @@
 """Tests that the sidebar, page and selection stay in sync, the inspector opens on demand, and pages report problems."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 from pathlib import Path

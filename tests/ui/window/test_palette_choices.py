@@ -1,7 +1,5 @@
 """Tests that the palette asks for the topic, partition or group that a command needs."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest

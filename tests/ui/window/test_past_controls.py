@@ -1,7 +1,5 @@
 """Tests that controls disabled by rewinding look disabled and explain why."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

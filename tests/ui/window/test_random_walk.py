@@ -1,7 +1,5 @@
 """Tests that random use of the app causes no crash, traceback or unstable layout."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.window.walk.rounds import STEP_PREFIX, Round, evaluate, run_round

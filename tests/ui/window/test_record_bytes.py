@@ -1,7 +1,5 @@
 """Tests for Roll now, Clean now and the record bytes view, with a real cluster."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 

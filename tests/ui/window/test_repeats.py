@@ -1,7 +1,5 @@
 """Tests that a button does nothing while its command runs. The cluster is a fake."""
 
-from __future__ import annotations
-
 import math
 
 import pytest

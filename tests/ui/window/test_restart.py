@@ -1,7 +1,5 @@
 """End-to-end tests for the app's second start: it reopens the last cluster, and shows the same project."""
 
-from __future__ import annotations
-
 import json
 import os
 import socket

@@ -1,7 +1,5 @@
 """Tests for what a window does while nobody is watching, and for what keeps it awake."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests that, under random faults, each rewound page matches what it showed live at that moment."""
 
-from __future__ import annotations
-
 import logging
 import os
 import time

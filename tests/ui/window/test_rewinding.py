@@ -1,7 +1,5 @@
 """Tests for the rewind controls, the blocking of commands while rewound, and recording files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

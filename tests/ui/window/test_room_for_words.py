@@ -1,7 +1,5 @@
 """Tests that units are not truncated when there is enough space."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QImage

@@ -1,7 +1,5 @@
 """Tests that the columns that release 1.1 saved in ``window.ini`` are restored."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

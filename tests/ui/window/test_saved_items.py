@@ -1,7 +1,5 @@
 """Tests that saved items survive a window reset, an upgrade, a second window and an unusable file."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from concurrent.futures import ThreadPoolExecutor

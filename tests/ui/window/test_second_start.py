@@ -1,7 +1,5 @@
 """Tests for starting a second instance on a data directory that is in use."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that the palette understands sentences, including those that name a topic, an application or a group."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest

@@ -1,7 +1,5 @@
 """Tests that every page fits a small laptop screen in English and in Korean."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests that every page is exported as vector shapes and text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from xml.etree import ElementTree

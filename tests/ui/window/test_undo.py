@@ -1,7 +1,5 @@
 """Tests that Undo reverts the latest change or refuses, and never reaches an older one. The cluster is a fake."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

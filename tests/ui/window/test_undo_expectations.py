@@ -1,7 +1,5 @@
 """Tests that Undo and Redo ask before they overwrite a change that was made outside the app, on a real cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests every tab and dialog for accessible names, keyboard access, size and help."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that diagrams grow to fill the page, and follow the zoom level."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for finding joins in a topology description."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.joins.inputs import Join, JoinClues, changelogs_of, find_joins
 from kafkalab.engine.telemetry.streams import ProcessorFacts, StreamsFacts
 

@@ -1,7 +1,5 @@
 """Tests for the command line: rejected options, and modules that must not be imported."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that ``--compose`` starts the cluster defined in a Compose file, as described in the guide."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Tests the override file. Docker Compose itself judges the merged project, which needs no engine."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

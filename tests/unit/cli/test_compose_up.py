@@ -1,7 +1,5 @@
 """Tests ``kafkalab compose up`` with a stand-in for the ``docker`` command."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """Tests for starting the app without a display."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

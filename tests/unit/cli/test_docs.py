@@ -1,7 +1,5 @@
 """Tests ``kafkalab docs``."""
 
-from __future__ import annotations
-
 import pytest
 from typer.testing import CliRunner
 

@@ -1,7 +1,5 @@
 """Tests for ``kafkalab dump-log``: output, decoders and corrupt files."""
 
-from __future__ import annotations
-
 import io
 import struct
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for ``--env-file``, ``--topic`` and ``--cluster-id``. These options let KafkaLab replace a Kafka container."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests that ``kafkalab format`` and ``random-uuid`` match the options, messages and files of Kafka's storage tool."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

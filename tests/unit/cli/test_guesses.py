@@ -1,7 +1,5 @@
 """Tests that a guess works, or fails with the command that was meant."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import sys

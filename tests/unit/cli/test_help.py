@@ -1,7 +1,5 @@
 """Tests the help of ``kafkalab`` and ``kafkalab ctl``, and runs its examples."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for the log file that the app writes when started without a terminal."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

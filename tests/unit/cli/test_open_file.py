@@ -1,7 +1,5 @@
 """Tests for the time formats that ``kafkalab open --at`` accepts."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the syntax and responses of text commands in ``kafkalab serve``."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for using ``kafkalab serve`` from scripts: output, signals and exit status."""
 
-from __future__ import annotations
-
 import json
 import re
 import signal

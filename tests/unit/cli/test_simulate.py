@@ -1,7 +1,5 @@
 """Tests for option validation and worker shutdown in ``kafkalab simulate``."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Tests that omitted layout options are taken from the cluster in the data directory. No node is started."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import Random
 from typing import Any

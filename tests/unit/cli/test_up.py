@@ -1,7 +1,5 @@
 """Tests that run ``kafkalab up --headless`` with real services."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -1,7 +1,5 @@
 """Tests for the wire client against brokers with scripted responses."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from contextlib import suppress

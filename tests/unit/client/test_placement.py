@@ -1,7 +1,5 @@
 """Tests for replica balancing plans."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the wire client against listeners with tokens, short sessions and invalid certificates."""
 
-from __future__ import annotations
-
 import json
 import pickle
 import threading

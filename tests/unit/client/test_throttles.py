@@ -1,7 +1,5 @@
 """Tests that the client honors a response's throttle time before its next request to that broker (KIP-219)."""
 
-from __future__ import annotations
-
 import threading
 import time
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that the client reads every page of DescribeTopicPartitions."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab import Lab

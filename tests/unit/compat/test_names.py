@@ -1,6 +1,7 @@
 """Tests that every released name can still be imported."""
 
 import pkgutil
+from annotationlib import Format, get_annotations
 from pathlib import Path
 
 import pytest
@@ -30,7 +31,7 @@ def test_every_released_name_exists():
         except (ImportError, AttributeError):
             missing.append(name)
             continue
-        fields = getattr(found, "__annotations__", ())
+        fields = get_annotations(found, format=Format.FORWARDREF) if isinstance(found, type) else ()
         missing += [f"{name}.{member}" for member in members if member not in fields and not hasattr(found, member)]
     assert missing == []
 

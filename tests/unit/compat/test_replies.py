@@ -2,8 +2,6 @@
 to usage lines are allowed.
 """
 
-from __future__ import annotations
-
 import ast
 import sys
 from pathlib import Path

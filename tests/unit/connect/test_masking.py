@@ -2,8 +2,6 @@
 preserve the passwords.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.connect.masking import PasswordMasker, unmasked

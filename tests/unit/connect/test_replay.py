@@ -1,7 +1,5 @@
 """Tests for reconstructing connectors and their history from a real worker's records."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Tests that REST calls go only to the named worker, and that every failure produces a readable message."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 

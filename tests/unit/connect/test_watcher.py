@@ -1,7 +1,5 @@
 """Tests that the watcher finds its own group's topics, and calls only permitted workers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for a cluster in a real child process, as the app runs it."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

@@ -1,7 +1,5 @@
 """Tests for the host's commands against brokers with scripted responses."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Callable, Iterator

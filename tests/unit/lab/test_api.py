@@ -1,7 +1,5 @@
 """Tests for complete clusters that run in threads: starting them, injecting faults, describing them and reopening them."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for polling old, secured and misconfigured clusters, and for attaching from the command line."""
 
-from __future__ import annotations
-
 import socket
 from contextlib import closing
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for adding and removing brokers in a running cluster."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Tests that on macOS, only a cluster whose data is kept flushes the drive's cache."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from types import SimpleNamespace

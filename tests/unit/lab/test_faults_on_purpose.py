@@ -1,7 +1,5 @@
 """Tests for link faults and clock skew in the host: affected nodes, resulting events and validation."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that data directories in every released format load with their records, settings and group offsets intact."""
 
-from __future__ import annotations
-
 import logging
 from contextlib import closing
 from pathlib import Path

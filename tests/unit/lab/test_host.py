@@ -1,7 +1,5 @@
 """Tests for the host's commands, node states and telemetry, with fake nodes."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Kills KafkaLab before each step of the commands that take several, and checks what a restart or a second run makes of it."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for migrating small clusters. The results are checked in ZooKeeper, in the data directory and with Kafka's tools."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests for the file of temporarily changed configs, and for what a cluster restores from it."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the pace and the order in which an attached cluster is polled."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from statistics import fmean
 

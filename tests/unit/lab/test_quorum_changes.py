@@ -1,7 +1,5 @@
 """Tests for adding and removing controllers in a running cluster (KIP-853)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the list of saved clusters and how it manages their directories."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests for a secure cluster's files, listeners and restarts."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

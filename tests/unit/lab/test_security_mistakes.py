@@ -2,8 +2,6 @@
 without revealing secrets.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

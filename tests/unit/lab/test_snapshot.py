@@ -1,7 +1,5 @@
 """Tests for building an immutable cluster snapshot from telemetry."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition

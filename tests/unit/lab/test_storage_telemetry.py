@@ -1,7 +1,5 @@
 """Tests that a real broker reports flushes, deleted segments and the path of each fetch."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from contextlib import closing

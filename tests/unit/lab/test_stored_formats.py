@@ -1,7 +1,5 @@
 """Tests that saved clusters and key directories written by commit 1897e5f load completely."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime
 from pathlib import Path

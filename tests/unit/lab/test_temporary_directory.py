@@ -1,7 +1,5 @@
 """Tests that the temporary directory of a killed process is removed on a later startup, and that nothing else is removed."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that a command for one topic does not read the gauges of the other topics."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for a lab in ZooKeeper mode: startup, snapshots and node commands."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Tests that the textbook failover does what its text says."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

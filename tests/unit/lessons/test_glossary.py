@@ -1,7 +1,5 @@
 """Tests for parsing the glossary pages."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -2,8 +2,6 @@
 commands that differ from the built-in solution.
 """
 
-from __future__ import annotations
-
 import re
 import threading
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests the translation of a lesson's commands into PowerShell."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import sys

@@ -1,7 +1,5 @@
 """Runs the commands that each lesson shows, in both spellings, on the lesson's own cluster."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sysconfig

@@ -1,7 +1,5 @@
 """Tests for JSON handling that preserves numeric precision."""
 
-from __future__ import annotations
-
 import json
 import pickle
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """Tests that secrets are hidden when the metadata log is displayed."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.metadata.scram_arguments import parse_scram_argument
 from kafkalab.engine.protocol.metadata_records import ConfigRecord, MetadataRecord, encode_record

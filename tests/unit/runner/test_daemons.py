@@ -1,7 +1,5 @@
 """Tests for services that a build daemon starts, as Gradle's does, and for other processes that outlive their launcher."""
 
-from __future__ import annotations
-
 import sys
 from contextlib import closing, suppress
 

@@ -1,7 +1,5 @@
 """Tests of the runner where Windows differs most. ``make windows-tests`` runs them under Wine."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Tests for ``kafkalab run`` and the app's runs, with real processes and one cluster."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

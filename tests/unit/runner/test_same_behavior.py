@@ -1,7 +1,5 @@
 """Runs a table of programs directly, under ``exec`` and under ``run``. The only differences are those that the manual lists."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Tests that a stop reaches a client before its launchers, and that the launchers neither interfere nor stay paused."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import sys

@@ -1,7 +1,5 @@
 """Tests for the two ways in which Ctrl+C reaches a program on Windows, and for the report of a kill on every system."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Fixtures for the simulator tests."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 

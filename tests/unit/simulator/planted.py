@@ -4,8 +4,6 @@ Each bug temporarily patches engine methods, so the production code needs no fla
 could plausibly make.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace

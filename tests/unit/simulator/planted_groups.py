@@ -1,7 +1,5 @@
 """Planted bugs in consumer groups (KIP-848) and streams groups (KIP-1071)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final

@@ -3,8 +3,6 @@
 The script prints rows for the table in this directory's README.
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import statistics

@@ -1,7 +1,5 @@
 """Planted share group bugs (KIP-932), in partition leaders and in the share coordinator."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final

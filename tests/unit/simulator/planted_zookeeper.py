@@ -1,7 +1,5 @@
 """Planted ZooKeeper-mode bugs in ZAB, sessions, controller election, metadata pushes and migration."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests for comparing replicas with the committed log: by bytes, or by records if the log is compacted."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.record.batch import Record, build_batch, stamp

@@ -1,7 +1,5 @@
 """Tests for simulator runs with the consumer protocol (KIP-848) or streams protocol (KIP-1071), using the standard faults and checks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

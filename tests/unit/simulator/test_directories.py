@@ -1,7 +1,5 @@
 """Tests for a log directory that fails before the broker has reported the replicas in that directory."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.protocol.metadata_records import DIRECTORY_UNASSIGNED

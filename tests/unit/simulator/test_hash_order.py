@@ -1,7 +1,5 @@
 """Tests that a consumer protocol run does not depend on set ordering, which differs between processes."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for the history checker. Each anomaly is planted once, to prove that the checker detects it."""
 
-from __future__ import annotations
-
 from kafkalab.simulator.checks.history import Commit, CommitRead, History, Outcome, Ownership, Poll, check_history
 
 PLACE = ("t", 0)

@@ -1,7 +1,5 @@
 """Tests that compare the ledger with the producers' own bookkeeping, under faults that lose and duplicate records."""
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 from collections.abc import Callable

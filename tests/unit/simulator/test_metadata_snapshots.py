@@ -1,7 +1,5 @@
 """Tests for metadata snapshots in a whole cluster: truncated logs, node downtime and power failures."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.metadata.image_writer import image_records

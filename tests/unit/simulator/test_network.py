@@ -1,7 +1,5 @@
 """Tests that the simulated network behaves like TCP."""
 
-from __future__ import annotations
-
 import asyncio
 from random import Random
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for the extra broker that joins and leaves the cluster in ``--wide`` simulator runs."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that the simulator finds each planted bug with a seed that passes without the bug."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import chain
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that this directory's README lists every planted bug, fault and check."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

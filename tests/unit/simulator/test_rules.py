@@ -1,7 +1,5 @@
 """Tests that rules in random simulator runs match requests, and that the guarantees still hold."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry.rules import RuleHit

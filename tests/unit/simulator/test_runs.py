@@ -1,7 +1,5 @@
 """Tests for short simulator runs with a few seeds. ``kafkalab simulate`` runs more."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that the scenarios' own checks find planted bugs, with the simulator's invariants disabled."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that every scenario passes in the simulator, with invariants checked after each step."""
 
-from __future__ import annotations
-
 import tempfile
 from pathlib import Path
 

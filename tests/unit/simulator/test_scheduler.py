@@ -1,7 +1,5 @@
 """Tests that the scheduler runs events in order and removes cancelled events."""
 
-from __future__ import annotations
-
 from random import Random
 
 from kafkalab.simulator.world.loop import SimLoop

@@ -1,7 +1,5 @@
 """Tests for the check that dead brokers are fenced in time."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for power failures and disk faults on in-memory disks."""
 
-from __future__ import annotations
-
 import errno
 import os
 from pathlib import Path

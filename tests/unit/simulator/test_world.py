@@ -1,7 +1,5 @@
 """Tests for the simulated cluster's commands, and that a run depends only on its seed."""
 
-from __future__ import annotations
-
 import inspect
 import os
 import pickle

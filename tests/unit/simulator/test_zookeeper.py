@@ -1,7 +1,5 @@
 """Tests for simulator runs in ZooKeeper mode and during migration. ``kafkalab simulate --zookeeper 3`` runs more."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for ``kafkalab exec`` as a subprocess, with commands that print what they were given."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

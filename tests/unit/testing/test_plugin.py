@@ -1,7 +1,5 @@
 """Tests that use the pytest plugin from a separate project. The plugin is discovered through an entry point, as if it were installed."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

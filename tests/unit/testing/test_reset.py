@@ -1,7 +1,5 @@
 """Tests that real clients see no leftover state in a cluster taken from the pool."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from typing import Any

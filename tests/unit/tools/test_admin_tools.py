@@ -2,8 +2,6 @@
 Kafka's.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator

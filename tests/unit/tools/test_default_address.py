@@ -1,7 +1,5 @@
 """Tests which cluster ``kafkalab TOOL`` uses when it is given no address."""
 
-from __future__ import annotations
-
 import shlex
 from contextlib import ExitStack, closing
 

@@ -1,7 +1,5 @@
 """Tests for tool features that need no cluster: storage, dump-log and line reading."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for behavior common to all tools: option parsing, help, Java conventions and process handling."""
 
-from __future__ import annotations
-
 import io
 import os
 import signal

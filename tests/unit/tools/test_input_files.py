@@ -1,7 +1,5 @@
 """Tests for reading user-saved JSON files and offset lists."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

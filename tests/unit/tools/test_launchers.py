@@ -1,7 +1,5 @@
 """Tests for the launcher directory and shell completion."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Tests for the effects and error explanations of the group, transaction, partition and quorum tools."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the operations tools against scripted brokers: old versions, failures, share groups and streams groups."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for the producer and consumer tools on a live cluster. oracle/test_record_tools.py compares them with Kafka's."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import subprocess

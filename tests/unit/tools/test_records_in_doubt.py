@@ -1,7 +1,5 @@
 """Tests that the tools do not report a record as unwritten if it was appended but never acknowledged."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab import Lab

@@ -1,7 +1,5 @@
 """Tests for ``kafka-server-start.sh``, ``kafka-server-stop.sh`` and ``kafka-run-class.sh``, with nodes in separate processes."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Tests for the three share tools and the underlying share consumer. oracle/test_share_tools.py compares them with Kafka's."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 

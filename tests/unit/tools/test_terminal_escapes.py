@@ -1,7 +1,5 @@
 """Tests that control characters are escaped on a terminal, and unchanged in a pipe."""
 
-from __future__ import annotations
-
 import sys
 from contextlib import closing
 

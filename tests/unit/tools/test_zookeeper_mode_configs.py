@@ -1,7 +1,5 @@
 """Tests that ZooKeeper mode accepts the configs and tool options of Kafka 3.9."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the three ZooKeeper scripts, including Kafka 3.9's quickstart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the demo behind the app's first screen: its keys, its expiring topic and its reset."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing

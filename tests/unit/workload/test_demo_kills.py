@@ -1,7 +1,5 @@
 """Kills the app before each step of starting and resetting the demo, and checks that the next start has one demo topic."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path

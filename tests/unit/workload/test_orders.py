@@ -1,7 +1,5 @@
 """Tests for client text commands: validation, and their effects on a real broker."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Tests that the sample traffic and the examples do not touch the user's topics and groups."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the pacing of the built-in traffic."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.workload.pacing import Pace, until_burst_s

@@ -1,7 +1,5 @@
 """Tests that the built-in traffic's methods never block on the cluster, and that its records reach the group."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

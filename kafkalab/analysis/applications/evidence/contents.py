@@ -1,7 +1,5 @@
 """Reduces a fetched record to what an exception's message can be compared with."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 from typing import Final

@@ -1,7 +1,5 @@
 """Recognizes a stack trace from a thread pool, a task, a promise or a timer. Commits and fetches do not bound what these work on."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Attributes the "Skipping record" lines in a run's output to the Kafka Streams application that logged them."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple

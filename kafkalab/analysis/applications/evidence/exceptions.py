@@ -1,7 +1,5 @@
 """Attributes each printed exception to an instance and a record, and counts its repeats."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Time does not identify a record, because one fetch delivers many. With automatic
 range therefore starts with the fetch that delivered the last committed record.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple

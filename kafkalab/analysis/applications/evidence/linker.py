@@ -1,7 +1,5 @@
 """Ties one occurrence of an exception to a record, or else to the range of records that includes it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final
 

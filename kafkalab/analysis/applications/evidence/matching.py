@@ -5,8 +5,6 @@ Even a conclusive match is only a suspect, unless no other record gives the same
 program may have computed it or looked it up for another record.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Recognizes from its stack trace that an exception was thrown outside the handling of records."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

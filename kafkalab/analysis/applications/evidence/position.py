@@ -4,8 +4,6 @@ A commit does not show that a record was handled. Most libraries commit what the
 of the last commit therefore stay open, unless the consumer has visibly moved on.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from typing import Final

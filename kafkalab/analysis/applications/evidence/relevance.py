@@ -1,7 +1,5 @@
 """Says which of an application's exceptions and stack samples may explain its present status."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.evidence.deferred import is_deferred

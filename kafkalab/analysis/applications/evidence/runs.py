@@ -1,7 +1,5 @@
 """Works out which instances belong to a run, and applies how the run has ended."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import PureWindowsPath

@@ -1,7 +1,5 @@
 """Recognizes a command that runs tests. Its exit status says whether they passed, and not whether a program crashed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import PureWindowsPath

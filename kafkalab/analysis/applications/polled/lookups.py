@@ -1,7 +1,5 @@
 """Chooses the few positions at which a group's next record is worth reading, and finds that record in the fetched batches."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Takes one sample of a polled group into its state and its pace."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

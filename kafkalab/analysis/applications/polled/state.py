@@ -1,7 +1,5 @@
 """What is remembered about a polled group between its samples."""
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from dataclasses import dataclass, field

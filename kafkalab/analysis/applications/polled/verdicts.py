@@ -1,7 +1,5 @@
 """Decides a polled group's status. A group is blamed only for a record that was looked up, because offsets can be empty."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Keeps the statuses of all polled groups up to date. The work is proportional to what was read."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 from dataclasses import replace
 from typing import Final

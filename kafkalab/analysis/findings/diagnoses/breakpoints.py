@@ -1,7 +1,5 @@
 """Explains the timeouts of a process that was suspended or at a breakpoint, and offers to wait for it the next time."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

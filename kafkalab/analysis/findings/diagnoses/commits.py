@@ -1,7 +1,5 @@
 """Diagnoses problems with offset commits."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections import deque

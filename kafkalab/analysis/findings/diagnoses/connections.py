@@ -1,7 +1,5 @@
 """Diagnoses problems common to all clients: request storms, leaked connections, stale leaders, removed API versions and throttling."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Reports the records that Kafka Streams has dropped, according to its log or else to its metrics."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Words the exceptions that an application has printed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Reports what became of a record that a consumer failed on."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import ClassVar, Final, NamedTuple
 

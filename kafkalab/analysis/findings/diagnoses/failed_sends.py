@@ -1,7 +1,5 @@
 """Reports the records that failed inside a producer, which only the producer's own metrics show."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.state import TrackedClient

@@ -1,7 +1,5 @@
 """Diagnoses members that do not belong together in one group."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Final

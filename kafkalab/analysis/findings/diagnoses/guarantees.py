@@ -1,7 +1,5 @@
 """Diagnoses client configs that weaken Kafka's ordering or isolation guarantees."""
 
-from __future__ import annotations
-
 from collections import deque
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Names the rule that is holding up an application, so that neither the application nor a record is blamed."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.faults import RuleStreak

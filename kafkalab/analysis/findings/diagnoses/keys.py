@@ -1,7 +1,5 @@
 """Detects keys that do not stay in one partition, either within a topic or across the topics that a group reads together."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

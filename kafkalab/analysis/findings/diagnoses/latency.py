@@ -1,7 +1,5 @@
 """Diagnoses latency that is caused by the client rather than by the cluster."""
 
-from __future__ import annotations
-
 from collections import deque
 from dataclasses import dataclass, field
 from statistics import median

@@ -1,7 +1,5 @@
 """Diagnoses why consumers are removed from a group."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 from operator import itemgetter

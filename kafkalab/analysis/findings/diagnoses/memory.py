@@ -1,7 +1,5 @@
 """Reports the containers that were killed for lack of memory."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.findings.clients import Client

@@ -1,7 +1,5 @@
 """Detects a service that still consumes and commits, but no longer writes. An exception that is caught and only logged looks like this."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from itertools import chain

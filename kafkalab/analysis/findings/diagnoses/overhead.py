@@ -1,7 +1,5 @@
 """Diagnoses usage patterns that work, but waste connections or round trips."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Hashable
 from dataclasses import dataclass, field

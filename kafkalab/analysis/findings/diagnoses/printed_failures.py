@@ -1,7 +1,5 @@
 """Reports the failures that an application's own output proves: a record that keeps failing, and records that were discarded."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Detects producer configs and usage patterns that reduce throughput or weaken delivery guarantees."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from dataclasses import dataclass

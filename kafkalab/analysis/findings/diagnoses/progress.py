@@ -1,7 +1,5 @@
 """Diagnoses consumers that end without having finished their records."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.odd_records import Inspection

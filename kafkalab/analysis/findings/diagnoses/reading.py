@@ -1,7 +1,5 @@
 """Diagnoses consumer problems by examining the offsets that consumers fetch."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Diagnoses why a group does not stabilize."""
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Iterator
 from dataclasses import dataclass, field

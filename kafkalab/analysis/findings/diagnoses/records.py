@@ -1,7 +1,5 @@
 """Detects records that have the wrong partition or timestamp, even though the broker accepted them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass, field
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Reports requests and connections that a broker rejected, unless the client has since retried them successfully."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Reports that a Compose project's containers have lost their way to the cluster."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.findings.clients import CLUSTER

@@ -1,7 +1,5 @@
 """Compares where each run of a consumer starts with where its previous run stopped."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from dataclasses import replace
 from typing import Final, NamedTuple

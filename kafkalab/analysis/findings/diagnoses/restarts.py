@@ -1,7 +1,5 @@
 """Diagnoses consumers that receive the same records after each restart."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from itertools import pairwise

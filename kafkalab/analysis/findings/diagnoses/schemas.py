@@ -1,7 +1,5 @@
 """Diagnoses problems with the schema registry. Records are not inspected while the registry is disabled."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import groupby
 from typing import Final, NamedTuple

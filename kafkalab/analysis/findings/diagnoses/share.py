@@ -2,8 +2,6 @@
 directly.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.findings.clients import Client

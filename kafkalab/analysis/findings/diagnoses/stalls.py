@@ -1,7 +1,5 @@
 """Words the model's judgment that a running application is stuck, has stopped consuming or is falling behind."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.evidence.relevance import committed_offset, stack_of, stack_sentence

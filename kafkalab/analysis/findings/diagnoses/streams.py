@@ -1,7 +1,5 @@
 """Diagnoses why a Streams application, or one of its threads, is not processing any records."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import ClassVar, Final
 

@@ -1,7 +1,5 @@
 """Detects a new topic whose name looks like a misspelling of another topic's name."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

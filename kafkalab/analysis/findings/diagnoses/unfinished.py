@@ -1,7 +1,5 @@
 """Diagnoses applications that never start their work, or that exit before it is complete."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final

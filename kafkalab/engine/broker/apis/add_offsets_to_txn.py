@@ -4,8 +4,6 @@ v1 sends the response before throttling the client. v2 can return PRODUCER_FENCE
 Clients with transaction version 2 do not send this request, because the group's coordinator adds the partition (KIP-890).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access

@@ -5,8 +5,6 @@ brokers and can cover multiple transactions. A broker uses it either to add a pa
 partition has been added (KIP-890). v5 can return TRANSACTION_ABORTABLE (KIP-890).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -6,8 +6,6 @@ forward the request to the active controller.
 The logic is in :mod:`~kafkalab.engine.raft.voter_changes`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

@@ -1,7 +1,5 @@
 """AllocateProducerIds, version 0: assigns a block of 1,000 producer ids to a broker (KIP-730)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_cluster

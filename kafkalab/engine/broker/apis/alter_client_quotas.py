@@ -3,8 +3,6 @@
 v1 is flexible. User and client id quotas are enforced by :mod:`~kafkalab.engine.broker.quotas`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping
 from ipaddress import ip_address

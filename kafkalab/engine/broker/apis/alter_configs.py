@@ -3,8 +3,6 @@
 v1 sends the response before throttling the client. v2 is flexible. Current clients use IncrementalAlterConfigs instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING

@@ -8,8 +8,6 @@ reassignment, which in turn may move leadership to another broker. In that case,
 applied (KIP-841, KIP-903).
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 

@@ -7,8 +7,6 @@ as "adding". When the last new replica joins the ISR, the old replicas are remov
 Until then, the reassignment can be cancelled or replaced.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ The broker returns REPLICA_NOT_AVAILABLE if it does not have the replica yet, an
 exist. Despite the error, it remembers the requested directory, and uses it if the replica is created later.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

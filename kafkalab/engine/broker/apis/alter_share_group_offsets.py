@@ -1,7 +1,5 @@
 """AlterShareGroupOffsets, version 0: resets the start offsets of an empty share group (KIP-932)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Clients send the salted password. The cluster stores only two keys derived from 
 Credentials never appear in logs or responses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Final

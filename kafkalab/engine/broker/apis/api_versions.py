@@ -5,8 +5,6 @@ request and features to the response (KIP-511, KIP-584). v4 also returns feature
 cluster and node that the client expects to reach (KIP-1242).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final

@@ -4,8 +4,6 @@ The controller does not choose directories. A broker with a single log directory
 directories places each replica itself and reports its choice. A replica in an offline directory cannot be the leader.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import TYPE_CHECKING
 

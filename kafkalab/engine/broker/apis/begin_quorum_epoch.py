@@ -5,8 +5,6 @@ v1 is flexible and adds the leader's address (KIP-853).
 The logic is in :mod:`~kafkalab.engine.raft.election_requests`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

@@ -3,8 +3,6 @@
 v1 adds offline log directories (KIP-858), and v2 adds cordoned log directories (KIP-1066).
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ feature ranges that start at 0 (KAFKA-17011).
 From metadata version 3.7-IV2 on, a registration without log directories is rejected, unless the broker is still in ZooKeeper mode.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final

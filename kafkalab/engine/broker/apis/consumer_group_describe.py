@@ -3,8 +3,6 @@
 v1 also reports whether each member uses the classic or the consumer protocol (KIP-1099).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

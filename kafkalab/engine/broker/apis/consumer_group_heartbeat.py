@@ -5,8 +5,6 @@ In v1, consumers generate their own member ids and can subscribe with a regular 
 The logic is in :mod:`~kafkalab.engine.coordinator.group.consumer`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

@@ -1,7 +1,5 @@
 """ControllerRegistration, version 0: registers a controller's listeners and supported features (KIP-919)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

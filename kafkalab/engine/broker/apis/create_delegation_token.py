@@ -3,8 +3,6 @@
 v2 is flexible. v3 can create a token for another user (KIP-373).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens

@@ -3,8 +3,6 @@
 v1 sends the response before throttling the client. v2 is flexible. v3 can return THROTTLING_QUOTA_EXCEEDED (KIP-599).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING, Final

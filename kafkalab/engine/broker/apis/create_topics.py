@@ -5,8 +5,6 @@ v3 sends the response before throttling the client. In v4, a partition count or 
 THROTTLING_QUOTA_EXCEEDED (KIP-599). v7 returns the topic id.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from collections.abc import Mapping

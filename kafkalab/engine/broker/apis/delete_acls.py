@@ -4,8 +4,6 @@ v1 adds prefixed patterns (KIP-290), v2 is flexible, and v3 adds the "user" reso
 controller. The request is rejected if the controller has no authorizer.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ coordinator have no message.
 The logic is in :mod:`~kafkalab.engine.coordinator.group.service`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

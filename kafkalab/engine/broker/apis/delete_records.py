@@ -4,8 +4,6 @@ v1 sends the response before throttling the client. v2 is flexible. The partitio
 records. Offset -1 stands for the high watermark.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_topics

@@ -1,7 +1,5 @@
 """DeleteShareGroupOffsets, version 0: deletes an empty share group's offsets for the given topics (KIP-932)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 

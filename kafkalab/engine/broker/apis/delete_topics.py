@@ -4,8 +4,6 @@ v2 sends the response before throttling the client. v3 can return TOPIC_DELETION
 THROTTLING_QUOTA_EXCEEDED (KIP-599). v6 accepts topic ids.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from functools import partial

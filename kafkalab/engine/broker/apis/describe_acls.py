@@ -4,8 +4,6 @@ v1 adds prefixed patterns (KIP-290), v2 is flexible, and v3 adds the "user" reso
 with SECURITY_DISABLED. Tools recognize that error and can continue without ACLs.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

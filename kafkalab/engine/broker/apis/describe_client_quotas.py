@@ -3,8 +3,6 @@
 v1 is flexible. Brokers respond from their own copy of the metadata.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

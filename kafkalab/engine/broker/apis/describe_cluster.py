@@ -3,8 +3,6 @@
 v1 lets the client specify the endpoint type (KIP-919). v2 can include fenced brokers (KIP-1073).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import anyone, on_cluster

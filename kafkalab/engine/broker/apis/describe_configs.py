@@ -7,8 +7,6 @@ values are never returned.
 Version 0, which Kafka 4.0 removed, returns an ``is_default`` flag instead of the config source. As in Kafka 3.9, the flag is always false.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final
 

@@ -3,8 +3,6 @@
 v2 is flexible, and v3 adds the requester of each token (KIP-373). Any principal that is allowed to describe a token also receives its HMAC.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens

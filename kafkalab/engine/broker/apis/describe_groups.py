@@ -5,8 +5,6 @@ members (KIP-345). v5 is flexible. v6 returns GROUP_ID_NOT_FOUND with a message 
 state Dead.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

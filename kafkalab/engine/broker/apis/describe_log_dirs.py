@@ -4,8 +4,6 @@ v2 is flexible, v3 adds a top-level error code, and v4 adds disk sizes (KIP-827)
 the cluster's metadata.version supports cordoning.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

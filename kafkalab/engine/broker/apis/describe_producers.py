@@ -4,8 +4,6 @@ Leaders and followers each return the state from their own log. A producer's sta
 ``producer.id.expiration.ms``.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import MESSAGES, on_topics

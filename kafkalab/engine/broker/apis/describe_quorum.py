@@ -6,8 +6,6 @@ v1 adds each replica's last fetch time and last caught-up time (KIP-836). v2 add
 The response is built in :mod:`~kafkalab.engine.raft.describe_quorum`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

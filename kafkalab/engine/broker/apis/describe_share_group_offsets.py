@@ -4,8 +4,6 @@ v1 adds the lag, which is the number of records below the high watermark that th
 offsets come from the share coordinators, and high watermarks come from the partition leaders.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING

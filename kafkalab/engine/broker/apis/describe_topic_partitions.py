@@ -3,8 +3,6 @@
 As in Kafka, the response always includes the authorized operations, even for topics that do not exist.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import in_handler

@@ -1,7 +1,5 @@
 """DescribeTransactions, version 0: returns the transaction state for the given transactional ids (KIP-664)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

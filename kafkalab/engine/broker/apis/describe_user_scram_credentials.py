@@ -3,8 +3,6 @@
 Brokers respond from their own copy of the metadata. Keys and salts are never returned.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

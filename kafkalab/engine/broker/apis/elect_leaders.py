@@ -6,8 +6,6 @@ A preferred election moves leadership back to the first replica in the assignmen
 leaderless partition, at the risk of losing records.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -5,8 +5,6 @@ is used with transaction version 2, which bumps the producer epoch after every t
 epoch for the next transaction (KIP-890).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access

@@ -1,7 +1,5 @@
 """Envelope, version 0: wraps a client request that a broker forwards to the active controller (KIP-590)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from ipaddress import ip_address
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """ExpireDelegationToken, versions 1 and 2: makes a token expire sooner, or immediately. v2 is flexible."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens

@@ -13,8 +13,6 @@ aborted transactions. Followers read up to the log end offset. If the OS support
 Versions 0 to 3 are served only when the cluster emulates a release before 4.0. See :mod:`~kafkalab.engine.broker.old_fetches`.
 """
 
-from __future__ import annotations
-
 import uuid
 from functools import partial
 from typing import TYPE_CHECKING, Final

@@ -5,8 +5,6 @@ v1 adds the leader's address to the response, and the follower's log directory t
 The logic is in :mod:`~kafkalab.engine.raft.snapshot_server`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

@@ -6,8 +6,6 @@ keys (KIP-699). v5 can return TRANSACTION_ABORTABLE (KIP-890). v6 adds the share
 A coordinator's internal topic is created the first time a client looks up that type of coordinator.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Final
 

@@ -5,8 +5,6 @@ Subscriptions are config resources of type CLIENT_METRICS. A client that matches
 The logic is in :mod:`~kafkalab.engine.broker.client_metrics`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone

@@ -5,8 +5,6 @@ v1 adds the throttle time. v2 sends the response before throttling the client. v
 The logic is in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_group

@@ -4,8 +4,6 @@ v1 is flexible. The changes to each resource are applied atomically. Brokers val
 to the active controller. Log level changes are always applied locally, even on a standby controller.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from copy import copy
 from functools import partial

@@ -5,8 +5,6 @@ only for transactional producers. As in Kafka, a non-transactional producer alwa
 return TRANSACTION_ABORTABLE (KIP-890).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import Access

@@ -9,8 +9,6 @@ The response is sent once all members have joined.
 The logic is in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_group

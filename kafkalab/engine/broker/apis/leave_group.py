@@ -6,8 +6,6 @@ identify static members by instance id (KIP-345). v4 is flexible. v5 adds the re
 The logic is in :mod:`~kafkalab.engine.coordinator.group.rebalance`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_group

@@ -4,8 +4,6 @@ v0 was called ListClientMetricsResources and returns only metrics subscriptions.
 matches all types.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Final
 

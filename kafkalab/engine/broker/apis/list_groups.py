@@ -6,8 +6,6 @@ type (KIP-848).
 The logic is in :mod:`~kafkalab.engine.coordinator.group.service`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

@@ -10,8 +10,6 @@ KafkaLab has no tiered storage, so -4 returns the log start offset, and -5 and -
 Version 0, which Kafka 4.0 removed, returns a list of segment boundaries instead of one offset.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import on_topics

@@ -1,7 +1,5 @@
 """ListPartitionReassignments, version 0: returns the reassignments in progress (KIP-455)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 v1 can filter by transaction duration (KIP-994). v2 can filter transactional ids with a regular expression (KIP-1152).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

@@ -6,8 +6,6 @@ operations. v9 is flexible. v10 returns topic ids. v11 moves the cluster's autho
 topic ids in the request. v13 adds a top-level error code (KIP-1102).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import in_handler

@@ -7,8 +7,6 @@ v3 adds the throttle time. v4 sends the response before throttling the client. v
 Version 0 stores the offsets in ZooKeeper, and version 1 lets the client set the commit time. Kafka 4.0 removed both versions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 

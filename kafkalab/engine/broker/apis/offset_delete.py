@@ -1,7 +1,5 @@
 """OffsetDelete, version 0: deletes a group's committed offsets for specific partitions (KIP-496)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 

@@ -7,8 +7,6 @@ adds the member id and epoch of the consumer protocol, and v10 identifies topics
 Version 0, which Kafka 4.0 removed, reads the offsets from ZooKeeper.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Container, Mapping, Sequence
 from functools import partial

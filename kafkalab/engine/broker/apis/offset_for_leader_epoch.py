@@ -3,8 +3,6 @@
 v2 adds the client's current leader epoch (KIP-320), v3 adds the replica id (-1 for consumers, -2 for debugging tools), and v4 is flexible.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

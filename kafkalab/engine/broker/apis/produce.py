@@ -9,8 +9,6 @@ Versions 0 to 2 use legacy message sets, which are converted to record batches. 
 release before 4.0. However, it advertises them for every release, because librdkafka requires them to be listed.
 """
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections.abc import Iterable, Mapping, Sequence

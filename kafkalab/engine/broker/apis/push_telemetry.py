@@ -3,8 +3,6 @@
 The logic is in :mod:`~kafkalab.engine.broker.client_metrics`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone

@@ -1,7 +1,5 @@
 """RenewDelegationToken, versions 1 and 2: extends a token's expiry time. v2 is flexible."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker import delegation_tokens as tokens

@@ -4,8 +4,6 @@ v1 adds the session lifetime (KIP-368), v2 is flexible. Authentication is handle
 reaches this handler only after authentication or on a non-SASL listener. Kafka rejects both cases with the same message.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone

@@ -5,8 +5,6 @@ so this handler rejects every request. It is reached only on a non-SASL listener
 never expires.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import anyone

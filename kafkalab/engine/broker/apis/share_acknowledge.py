@@ -4,8 +4,6 @@ v2 can renew acquisition locks (KIP-1222). The request either continues or close
 any records that the member still holds. The logic is in :mod:`~kafkalab.engine.share.partition`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.share_requests import Outcomes, acknowledge, authorize_member, error_fields, member_of, response_of

@@ -9,8 +9,6 @@ Acquired records are reported as offset ranges. A new range starts wherever the 
 delivered for the first time, with the first batch after ``batch_size`` offsets. The logic is in :mod:`~kafkalab.engine.share.partition`.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from functools import partial
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """ShareGroupDescribe, version 1: returns share groups and their member assignments (KIP-932)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.apis.consumer_group_describe import authorize as authorize

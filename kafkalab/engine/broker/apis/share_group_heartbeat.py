@@ -3,8 +3,6 @@
 The logic is in :mod:`~kafkalab.engine.coordinator.group.share.groups`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.apis.consumer_group_heartbeat import authorize as authorize

@@ -3,8 +3,6 @@
 ZooKeeper mode only. The logic is in :mod:`~kafkalab.engine.zookeeper.broker.receiver`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

@@ -3,8 +3,6 @@
 v1 also returns the assignor, and can optionally include the topology description (KIP-1331).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access

@@ -5,8 +5,6 @@ In v1, the response can ask the member to send its topology description (KIP-133
 The logic is in :mod:`~kafkalab.engine.coordinator.group.streams`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Final

@@ -4,8 +4,6 @@
 Apache Kafka needs a plugin to store these descriptions. KafkaLab's group coordinator keeps them in memory.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_group

@@ -5,8 +5,6 @@ v1 sends the response before throttling the client. v2 adds leader epochs (KIP-3
 identifies topics by id, and can return GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """UnregisterBroker, version 0: removes the registration of a decommissioned broker."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

@@ -3,8 +3,6 @@
 A controller that is still running will register again.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

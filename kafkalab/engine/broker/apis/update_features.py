@@ -6,8 +6,6 @@ A feature level can be set only if every registered node supports it. metadata.v
 kraft.version is upgraded by the Raft layer in a separate batch, and can never be downgraded.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterator
 from enum import IntEnum

@@ -5,8 +5,6 @@ v1 adds the voters' log directories (KIP-853), and v2 adds pre-votes (KIP-996).
 The logic is in :mod:`~kafkalab.engine.raft.election_requests`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster

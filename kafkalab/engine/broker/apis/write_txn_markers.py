@@ -4,8 +4,6 @@ Sent by the transaction coordinator, or by an admin client to abort a hanging tr
 version, which determines the epoch that a marker must have (KIP-1228).
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Finds the quotas that apply to a client, and tracks their usage. Clients that share a quota on this node also share its usage meter."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import Final, NamedTuple
 

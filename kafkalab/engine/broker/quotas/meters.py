@@ -1,7 +1,5 @@
 """Measures a client's use of a quota, and computes throttle times with Kafka's formulas."""
 
-from __future__ import annotations
-
 from collections import deque
 from typing import NamedTuple
 

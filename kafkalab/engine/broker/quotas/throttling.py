@@ -4,8 +4,6 @@ A client that exceeds its quota gets an immediate response that contains the thr
 (KIP-219). For a forwarded request, the controller computes the throttle time and the broker mutes the client's connection.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Mapping
 from dataclasses import fields

@@ -2,8 +2,6 @@
 the real coordinator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 

@@ -4,8 +4,6 @@ When a request matches, the cluster-wide rule registry decides which rule fires.
 another process. Other connections are not blocked. While no rule is active, requests bypass this module.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

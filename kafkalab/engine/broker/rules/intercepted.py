@@ -5,8 +5,6 @@ quotas and the authorizer need no knowledge of fault rules. Every request still 
 even if no response is sent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property

@@ -9,8 +9,6 @@ but that error is fatal for a librdkafka producer that outlives a recreated topi
 turned away the producer's first batch, and nothing suggests that it was stored elsewhere.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial

@@ -5,8 +5,6 @@ overrides the cluster-wide value, and both override the static value. Reading a 
 value must subscribe to changes.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Callable, Mapping

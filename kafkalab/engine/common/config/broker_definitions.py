@@ -4,8 +4,6 @@ Most configs are defined only so that they can be recognized, validated and desc
 through :class:`~kafkalab.engine.common.config.BrokerConfig`.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Short descriptions of the broker and controller configs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final

@@ -1,7 +1,5 @@
 """The configs of a client metrics subscription (KIP-714)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from types import MappingProxyType

@@ -5,8 +5,6 @@ surrounding whitespace is stripped, booleans are case-insensitive, and lists are
 error messages.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Builds DescribeConfigs entries (value, source and synonyms) for topics, brokers, groups and metrics subscriptions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

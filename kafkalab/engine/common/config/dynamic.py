@@ -5,8 +5,6 @@ are changed per listener, using ``listener.name.<listener>.<config>``. Unknown c
 single change can at most double or halve the size of a thread pool.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import Final

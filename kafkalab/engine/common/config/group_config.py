@@ -1,7 +1,5 @@
 """Defines the group configs, their defaults, and the limits that broker configs place on them (KIP-848, KIP-932, KIP-1071)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

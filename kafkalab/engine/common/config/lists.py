@@ -1,7 +1,5 @@
 """Splits and edits comma-separated config values as Kafka does."""
 
-from __future__ import annotations
-
 import re
 
 

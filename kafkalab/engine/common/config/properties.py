@@ -5,8 +5,6 @@ trailing backslash continues the line, and ``\\uXXXX`` is a Unicode escape. File
 the file size.
 """
 
-from __future__ import annotations
-
 import codecs
 import io
 import re

@@ -4,8 +4,6 @@ Variables are resolved only when a config is used, so stored configs still conta
 variable but never include its value.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import re

@@ -1,7 +1,5 @@
 """Decides which config values are hidden from captured requests, telemetry, recordings and the UI."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Validates requested topic configs and computes a topic's effective config values."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalab.engine.common.config.broker_config import BrokerConfig

@@ -1,7 +1,5 @@
 """Definitions of all topic configs, and the broker configs that provide their defaults."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from types import MappingProxyType

@@ -8,8 +8,6 @@ such as an authorizer.
 A test checks that the lists in this module are consistent with the configs that the engine actually reads.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Final
 

@@ -3,8 +3,6 @@
 Each broker has one :class:`GroupCoordinator`. The UI draws its state diagram from the table in ``states.py``.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from kafkalab.compat.names import deprecated_names

@@ -1,7 +1,5 @@
 """A combined view of a shard's groups, for requests and tasks that apply to every group type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The information that the group coordinator needs about a request, apart from the request body."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

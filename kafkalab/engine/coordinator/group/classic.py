@@ -5,8 +5,6 @@ Pending JoinGroup and SyncGroup requests are kept only in memory. If the coordin
 to rejoin.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Stores the committed offsets for all groups in a shard."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping
 from types import MappingProxyType
 from typing import Final

@@ -8,8 +8,6 @@ int16 version. A subscription continues with an array of topics. An assignment c
 newer fields are decoded only for consumer group members that use the classic protocol.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass

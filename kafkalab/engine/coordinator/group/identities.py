@@ -2,8 +2,6 @@
 memory.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import Final
 

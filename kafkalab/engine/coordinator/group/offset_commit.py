@@ -1,7 +1,5 @@
 """The coordinator's representation of an OffsetCommit request, after unknown partitions have been filtered out."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Handles offset commits, fetches, deletion and expiry for groups."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from typing import Final

@@ -13,8 +13,6 @@ first, and are persisted with the next generation. After the shard has loaded, r
 stored or that a group was deleted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Final
 

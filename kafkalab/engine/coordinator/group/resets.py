@@ -5,8 +5,6 @@ commit in the same way. A commit that moves an offset backward is always reporte
 reported only if it does not look like one of a consumer's periodic commits.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -5,8 +5,6 @@ lead that partition, and with COORDINATOR_LOAD_IN_PROGRESS while the partition i
 later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Final

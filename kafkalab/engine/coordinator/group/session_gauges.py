@@ -1,7 +1,5 @@
 """Reports when the sessions of a shard's group members expire."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.levels import GroupLevel, MemberSessionKey, MemberSessionLevel

@@ -1,7 +1,5 @@
 """The groups stored in one ``__consumer_offsets`` partition. The shard runs on the partition's leader."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -3,8 +3,6 @@
 The code, the tests and the UI's state diagram all use this table.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import StrEnum
 from types import MappingProxyType

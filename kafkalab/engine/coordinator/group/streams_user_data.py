@@ -4,8 +4,6 @@ The Streams assignor stores this information in the user data of subscriptions a
 other formats is ignored. The layouts follow Kafka's ``SubscriptionInfoData`` and ``AssignmentInfo``, versions 3 to 11.
 """
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections.abc import Iterable

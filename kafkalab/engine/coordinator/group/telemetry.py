@@ -3,8 +3,6 @@
 Changes are batched and reported at most every ``LEVEL_INTERVAL_MS``. The timer runs only while changes are pending.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Final, Protocol
 

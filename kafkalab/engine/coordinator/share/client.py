@@ -4,8 +4,6 @@ A call is retried for up to ``request.timeout.ms`` while its coordinator is unav
 batched while earlier requests are in flight. Callbacks never run synchronously.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass

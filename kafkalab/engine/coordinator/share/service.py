@@ -1,7 +1,5 @@
 """A broker's share coordinator. The hash of ``group:topic id:partition`` determines which shard stores a share partition's state."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache, partial
 from typing import Final

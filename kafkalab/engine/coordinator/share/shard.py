@@ -5,8 +5,6 @@ a time. Each starts only after the previous operation's records are committed. A
 sees state that could be lost in a failover.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -2,8 +2,6 @@
 APIs.
 """
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Iterable, Mapping
 from dataclasses import replace

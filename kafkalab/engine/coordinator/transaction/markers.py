@@ -4,8 +4,6 @@ The leader of each partition appends a marker that tells consumers whether the t
 change, so requests are retried until every marker is written. Markers for the same broker are batched while a request is in flight.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import TYPE_CHECKING, Final
 

@@ -4,8 +4,6 @@ Each transactional id is hashed to a ``__transaction_state`` partition. That par
 transaction markers to the leader of every partition in a transaction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Final

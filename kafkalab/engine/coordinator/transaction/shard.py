@@ -11,8 +11,6 @@ A transaction completes in two phases. First, a prepare record makes the outcome
 written to all of the transaction's partitions, and a second record marks the transaction as complete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The states of a transactional id and the valid transitions."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import IntEnum
 from types import MappingProxyType

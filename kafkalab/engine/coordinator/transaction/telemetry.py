@@ -1,7 +1,5 @@
 """Transaction coordinator telemetry: a snapshot of each transactional id, and an event for each transaction timeout."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

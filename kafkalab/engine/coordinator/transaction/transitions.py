@@ -5,8 +5,6 @@ transaction are fenced. A producer that has exhausted its epochs continues with 
 are reinitialized.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any, Final, NamedTuple

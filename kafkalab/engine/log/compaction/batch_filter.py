@@ -4,8 +4,6 @@ In the dirty section, a record is kept if its offset is in the offset map. In th
 same key. Tombstones and markers are also kept until their delete horizon.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator, Iterator, Sequence
 from typing import Final, NamedTuple
 

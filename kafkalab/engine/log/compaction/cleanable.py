@@ -1,7 +1,5 @@
 """Finds the dirty part of a log that can be compacted."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import islice
 

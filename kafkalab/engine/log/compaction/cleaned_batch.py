@@ -4,8 +4,6 @@ Offsets, sequence numbers, the leader epoch and the last offset are preserved, s
 also preserved, but re-encoded against a new base timestamp.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final

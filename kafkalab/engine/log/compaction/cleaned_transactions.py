@@ -5,8 +5,6 @@ is kept until all of its transaction's batches have been removed, and then for a
 that has read the transaction's records also sees the marker.
 """
 
-from __future__ import annotations
-
 import heapq
 from collections.abc import Iterable
 from typing import NamedTuple

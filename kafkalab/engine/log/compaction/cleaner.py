@@ -7,8 +7,6 @@ A log with a corrupt batch is marked uncleanable, and the reason is reported. Di
 dirty offset is stored in ``cleaner-offset-checkpoint``. If that file is missing, the whole log is considered dirty.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 from collections.abc import Callable, Container, Iterator, Mapping

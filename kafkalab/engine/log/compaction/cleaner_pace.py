@@ -1,7 +1,5 @@
 """Throttles the log cleaner so that it does not slow down clients or exceed ``log.cleaner.io.max.bytes.per.second``."""
 
-from __future__ import annotations
-
 from typing import Final
 
 SLICE_MS: Final = 1.0

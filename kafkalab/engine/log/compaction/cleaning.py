@@ -14,8 +14,6 @@ A compacted segment replaces the original only after its data and directory entr
 old file and the new file. Compaction is aborted if the log is truncated or segments are deleted in the meantime.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Log compaction statistics."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -7,8 +7,6 @@ The map's values are "tagged offsets", which pack an offset and a tombstone flag
 offsets sort in the same order as plain offsets.
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 from array import array

@@ -4,8 +4,6 @@ The lock is an OS-level file lock, which is released when the process exits. The
 disk after the lock is released. Apache Kafka locks the same file, so the lock also works between Kafka and KafkaLab nodes.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import struct

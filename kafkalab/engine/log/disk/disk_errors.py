@@ -4,8 +4,6 @@ A disk failure takes the log directory and all its partitions offline. Other err
 too many open files) affect only the partition that owns the file. That partition recovers once the problem is resolved.
 """
 
-from __future__ import annotations
-
 import errno
 import sys
 from collections.abc import Callable

@@ -8,8 +8,6 @@ entries, and replacements of small files. Data that existed before this process 
 and removals also count as synced, since journaling file systems preserve their order.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections import defaultdict

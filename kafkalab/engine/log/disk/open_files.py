@@ -4,8 +4,6 @@ Files and connections both count toward the process's file descriptor limit. A c
 affects performance.
 """
 
-from __future__ import annotations
-
 from typing import Final, Protocol
 
 OPEN_FILES_MAX: Final = 768

@@ -5,8 +5,6 @@ they are sent. The region keeps its file descriptor open, so it remains valid if
 allows new data to overwrite the original bytes, so the region checks whether the file has been truncated.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from typing import Final

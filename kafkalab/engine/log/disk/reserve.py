@@ -4,8 +4,6 @@ Space is reserved past the end of the file without changing its size, so a crash
 Nothing is reserved if the OS or file system does not support this.
 """
 
-from __future__ import annotations
-
 import ctypes
 import errno
 import os

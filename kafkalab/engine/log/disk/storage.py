@@ -4,8 +4,6 @@ Data files are only ever appended to or truncated. Small metadata files are rewr
 writes to the page cache, so written data survives if the process is killed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -4,8 +4,6 @@ A checkpoint file is always replaced in its entirety. An invalid file raises an 
 records. The error includes the file name and line number.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Final, TypeVar

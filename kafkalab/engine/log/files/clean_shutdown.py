@@ -1,7 +1,5 @@
 """The clean shutdown marker file. At startup, recovery is skipped for any log directory that contains this file."""
 
-from __future__ import annotations
-
 import json
 from typing import Final
 

@@ -3,8 +3,6 @@
 KafkaLab and Apache Kafka both ignore these files during loading, compaction and retention.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path

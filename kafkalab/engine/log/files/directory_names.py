@@ -1,7 +1,5 @@
 """Partition directory names, such as ``orders-0``, and the suffixed names that Kafka uses while moving or deleting a partition."""
 
-from __future__ import annotations
-
 import re
 import uuid
 from typing import Final

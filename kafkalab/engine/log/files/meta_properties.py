@@ -1,7 +1,5 @@
 """``meta.properties``: stores the cluster id, node id and directory id of a log directory."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass

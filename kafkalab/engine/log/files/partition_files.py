@@ -1,7 +1,5 @@
 """Distinguishes Kafka's own files from any other files in a log directory or partition directory, such as files that a user put there."""
 
-from __future__ import annotations
-
 import logging
 import re
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The ``partition.metadata`` file, which stores the topic id of a partition directory. The file is synced before the first append."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 from typing import Final

@@ -4,8 +4,6 @@ Appends are briefly blocked in three cases: while the log's topic id is synced, 
 during a flush required by ``flush.messages``. Appends that arrive in the meantime are queued, and resume when the log is unblocked.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Collection
 

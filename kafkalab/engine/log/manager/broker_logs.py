@@ -1,7 +1,5 @@
 """A broker's current, future and offline logs, keyed by partition."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -4,8 +4,6 @@ Concurrent syncs are much faster, because the file system batches them. Closing 
 1,000 replicas.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable
 from typing import Final

@@ -4,8 +4,6 @@ The directory is renamed immediately so that a new topic can reuse the name. As 
 ``file.delete.delay.ms`` or at the next startup.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import deque
 from pathlib import Path

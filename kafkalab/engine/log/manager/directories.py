@@ -4,8 +4,6 @@ A failed directory and its logs stay offline until the next restart. The other d
 directories by id (KIP-858).
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -4,8 +4,6 @@ If a directory has a clean shutdown marker, its logs are opened without recovery
 point. A directory with a corrupt checkpoint file is taken offline, because its logs cannot be recovered correctly.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 from collections.abc import Callable

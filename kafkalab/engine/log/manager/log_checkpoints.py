@@ -5,8 +5,6 @@ recovery and the cleaner would skip records that they need to process. A truncat
 appends are blocked until the checkpoint has been rewritten.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from functools import partial

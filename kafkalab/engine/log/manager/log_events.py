@@ -1,7 +1,5 @@
 """Emits the log manager's telemetry events."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -5,8 +5,6 @@ append or fetch, when the log cannot safely be closed. Notifying the replicas an
 loop iteration.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Collection
 from functools import partial

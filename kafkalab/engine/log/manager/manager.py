@@ -2,8 +2,6 @@
 flushing, cleaning and closing logs.
 """
 
-from __future__ import annotations
-
 import contextlib
 import uuid
 from collections.abc import Callable, Collection, Mapping

@@ -6,8 +6,6 @@ at a time, starting with logs that have pending appends. A single sync of the pa
 new logs.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import Final

@@ -3,8 +3,6 @@
 Offline logs keep their entries in the checkpoint files, so that they can be reopened later, even after a restart.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 With thousands of replicas or a large log to recover, startup can take many seconds. Shutdown can also take several seconds.
 """
 
-from __future__ import annotations
-
 import logging
 from types import TracebackType
 from typing import Final

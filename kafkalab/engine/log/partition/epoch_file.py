@@ -5,8 +5,6 @@ while clients wait. The delay is safe, because recovery rebuilds the epochs from
 whenever the log is flushed, so that the epochs of flushed records survive a power failure.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final

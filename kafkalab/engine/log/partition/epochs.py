@@ -5,8 +5,6 @@ and start offsets increase monotonically. The entries are persisted in ``leader-
 is rebuilt from the log's batches.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from typing import Final
 

@@ -3,8 +3,6 @@
 The log's directory is also synced. Even a synced file can be lost in a power failure if its directory entry has not been synced.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable
 from pathlib import Path

@@ -7,8 +7,6 @@ advances the recovery point. After an unclean shutdown, :meth:`Log.open` validat
 The log does not decide which records are visible to consumers. That depends on the high watermark, which the partition manages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from itertools import pairwise
 from typing import NamedTuple

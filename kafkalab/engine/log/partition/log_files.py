@@ -4,8 +4,6 @@ The subclass :class:`kafkalab.engine.log.partition.log.Log` implements appending
 avoid an extra indirection on the append path.
 """
 
-from __future__ import annotations
-
 import contextlib
 import uuid
 from collections.abc import Callable, Iterator

@@ -3,8 +3,6 @@
 In every format, a log entry starts with an offset and a length, and stores its format version (the magic byte) at the same position.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from contextlib import closing

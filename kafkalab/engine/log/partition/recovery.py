@@ -10,8 +10,6 @@ consumers would otherwise skip the missing records. (Apache Kafka discards later
 gaps left by compaction are valid.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator

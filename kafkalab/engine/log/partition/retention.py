@@ -5,8 +5,6 @@ at the oldest segment and stops at the first segment that must be kept. Only seg
 offset never exceeds the high watermark.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from enum import StrEnum
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Decides when to roll the active segment, based on its size and age."""
 
-from __future__ import annotations
-
 import zlib
 
 from kafkalab.engine.common.ids import TopicPartition

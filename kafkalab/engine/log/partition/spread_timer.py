@@ -1,7 +1,5 @@
 """Staggers the timers of different logs, so that their deferred work does not all run at once."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from zlib import crc32
 

@@ -10,8 +10,6 @@ renames the old segments to ``.deleted``, and finally removes the ``.swap`` suff
 - If a ``.swap`` index has no matching ``.log.swap`` file, the segment's log file has already been renamed to its final name.
 """
 
-from __future__ import annotations
-
 from contextlib import closing, suppress
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Distinguishes interrupted appends from corruption of fully written records. Recovery can safely discard an interrupted append."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError

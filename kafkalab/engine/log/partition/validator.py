@@ -4,8 +4,6 @@ The header and checksum of a client batch are always checked. Records are fully 
 per-record check. Otherwise only their lengths and timestamps are parsed. An incorrect maximum timestamp in the header is corrected.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors

@@ -1,7 +1,5 @@
 """The state that a log keeps for one producer."""
 
-from __future__ import annotations
-
 import struct
 from typing import Final, NamedTuple
 

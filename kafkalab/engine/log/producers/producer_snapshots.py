@@ -4,8 +4,6 @@ A snapshot is written on every segment roll and on clean shutdown. At startup, o
 replayed, rather than the whole log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from pathlib import Path
 

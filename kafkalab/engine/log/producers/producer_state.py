@@ -4,8 +4,6 @@ As in Kafka, metadata for each producer's last five batches is kept in memory, b
 always be rebuilt from an older snapshot by replaying the batches that follow it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import struct
 from collections.abc import Iterable, Iterator

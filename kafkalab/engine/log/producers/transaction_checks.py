@@ -4,8 +4,6 @@ The first batch is accepted only if the transaction coordinator knows that the p
 coordinator would never write a marker to the partition. The transaction would hang, and the last stable offset could not advance.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors

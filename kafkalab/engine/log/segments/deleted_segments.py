@@ -4,8 +4,6 @@ Files are renamed to ``.deleted`` and removed after ``file.delete.delay.ms``, so
 removed at the next startup.
 """
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 from typing import Final

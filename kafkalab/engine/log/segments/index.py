@@ -4,8 +4,6 @@ Both indexes are sparse and can be rebuilt from the batches. The active segment'
 the segment is rolled or closed. The indexes of other segments are loaded on demand. Offsets are relative to the segment's base offset.
 """
 
-from __future__ import annotations
-
 import struct
 import sys
 from array import array

@@ -4,8 +4,6 @@ Followers and most consumers read the newest batches. The active segment therefo
 without reading the file. Older batches are located through the sparse index and a short scan of batch headers.
 """
 
-from __future__ import annotations
-
 import os
 from array import array
 from bisect import bisect_left, bisect_right

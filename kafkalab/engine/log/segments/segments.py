@@ -4,8 +4,6 @@ Only a few inactive segments keep their indexes in memory: the ones that were se
 grow with the size of the log.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from pathlib import Path

@@ -7,8 +7,6 @@ Each entry also stores the last stable offset at the time of the abort. No trans
 search can therefore stop at the first entry whose last stable offset is past the requested range.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable
 from typing import Final, NamedTuple

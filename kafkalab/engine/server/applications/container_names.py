@@ -5,8 +5,6 @@ address. Docker soon gives the address of a stopped container to another one, so
 container is the same. The nodes may run in separate processes, so they share the claims through a file.
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Collection, Sequence

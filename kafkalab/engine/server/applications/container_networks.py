@@ -4,8 +4,6 @@ Only Linux shows this. Elsewhere, containers run in a virtual machine, and reach
 inferred from this machine's network interfaces; no container engine is asked.
 """
 
-from __future__ import annotations
-
 import re
 import socket
 import sys

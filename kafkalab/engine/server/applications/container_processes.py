@@ -4,8 +4,6 @@ Linux shows every namespace's sockets in ``/proc``, to any user. A connection fr
 in none of them. These functions are blocking.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from collections import defaultdict

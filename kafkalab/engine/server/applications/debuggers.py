@@ -4,8 +4,6 @@ The system shows a pause only for a signal or a native debugger. Python's, Java'
 their presence can be seen. The exception is pdb in a process with KafkaLab's Python hook, which leaves a mark during each pause.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

@@ -1,7 +1,5 @@
 """Looks up client processes on a background thread shared by all nodes in this process."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections.abc import Callable, Collection

@@ -5,8 +5,6 @@ because the client is waiting for the response. If the lookup is overdue, the cl
 about the connection until the result arrives. A lookup that fails is repeated, and a result is used no matter how late it is.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection
 from contextlib import suppress

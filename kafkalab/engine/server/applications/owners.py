@@ -2,8 +2,6 @@
 privileges.
 """
 
-from __future__ import annotations
-
 import os
 import socket
 import struct

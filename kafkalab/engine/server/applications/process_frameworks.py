@@ -1,7 +1,5 @@
 """Recognizes a local process's framework from its command line and the program's files."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Command lines can contain passwords and source code. To avoid exposing them, the
 identifies the program. If that argument cannot be found, the process is named after its runtime.
 """
 
-from __future__ import annotations
-
 import ntpath
 import os
 import re

@@ -4,8 +4,6 @@ A program is identified by its location as well as by its file name. It gets the
 If a program from another location has that name, it adds directories until the name is free, as in ``shipping/worker.py``.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress

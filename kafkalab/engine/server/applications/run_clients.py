@@ -3,8 +3,6 @@
 Each start of a command has an id in its environment. A build daemon passes that on to the application, which is not the command's child.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Describes a TCP connection by its two addresses."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Limits the time spent finding the process that owns a client connection. On some systems, such a lookup is expensive."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Reads the TCP connection table on Windows. psutil holds the GIL while it does so, which would stall every node of the cluster."""
 
-from __future__ import annotations
-
 import ctypes
 import socket
 import struct

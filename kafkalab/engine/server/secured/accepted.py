@@ -1,7 +1,5 @@
 """Inbound connections on a listener that uses TLS or SASL."""
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 import time

@@ -1,7 +1,5 @@
 """Outbound connections to another node's TLS or SASL listener."""
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """Manages a node's TLS contexts for one listener."""
 
-from __future__ import annotations
-
 import ssl
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Uses a node's config to set up security for its listeners and outbound connections."""
 
-from __future__ import annotations
-
 import logging
 import secrets
 import time

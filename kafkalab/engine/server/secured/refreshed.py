@@ -1,7 +1,5 @@
 """Periodically refreshes a value from an identity provider without blocking the node."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from contextlib import suppress

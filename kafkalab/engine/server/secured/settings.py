@@ -3,8 +3,6 @@
 The order of precedence is ``listener.name.<listener>.<mechanism>.x``, ``listener.name.<listener>.x``, then ``x``.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from typing import Final

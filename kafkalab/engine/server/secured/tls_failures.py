@@ -4,8 +4,6 @@ A client that rejects a certificate gives little detail. Java always sends the c
 find the likely cause, the node validates its own certificate against the host name that the client requested.
 """
 
-from __future__ import annotations
-
 import ssl
 from contextlib import suppress
 from dataclasses import dataclass

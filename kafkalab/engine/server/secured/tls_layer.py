@@ -5,8 +5,6 @@ handshake. This layer instead attaches the protocol to a transport before the ha
 work the same way with and without TLS, and so does killing a node.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """Socket I/O for a node's ZooKeeper client."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable, Collection, Mapping

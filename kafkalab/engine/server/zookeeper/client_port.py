@@ -1,7 +1,5 @@
 """The client port of a ZooKeeper server. It passes data between each socket and its protocol handler (``ZkConversation``)."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Callable

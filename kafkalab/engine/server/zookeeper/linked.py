@@ -1,7 +1,5 @@
 """The base class for ZooKeeper connections. It applies injected network faults, and provides safe write and close methods."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import cast
 

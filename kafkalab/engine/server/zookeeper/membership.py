@@ -2,8 +2,6 @@
 controller, and its embedded controller.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection
 from functools import partial

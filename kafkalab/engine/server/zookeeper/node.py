@@ -1,7 +1,5 @@
 """Runs a ZooKeeper server on its event loop, with the same interface as :class:`~kafkalab.engine.server.node.KafkaNode`."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable
 

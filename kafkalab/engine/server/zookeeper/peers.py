@@ -7,8 +7,6 @@ Each side first sends a greeting that identifies the server and its cluster. A p
 an unrelated process, and the greeting lets the server detect this.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import struct

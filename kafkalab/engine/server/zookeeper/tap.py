@@ -1,7 +1,5 @@
 """Captures the requests, replies and watch events on one ZooKeeper client connection."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from typing import Final, Protocol
 

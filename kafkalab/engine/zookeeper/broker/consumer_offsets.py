@@ -4,8 +4,6 @@ Each offset is stored as a decimal number in ``/consumers/GROUP/offsets/TOPIC/PA
 coordinator.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Mapping
 from functools import partial

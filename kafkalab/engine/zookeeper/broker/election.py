@@ -8,8 +8,6 @@ The winner reads the full cluster state and handles any changes since the previo
 to the brokers. If a write fails because another client changed a znode, the controller repeats these steps in the same epoch.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 from collections.abc import Callable, Sequence

@@ -7,8 +7,6 @@ If a broker's znode was replaced, the broker may have restarted and lost records
 again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial

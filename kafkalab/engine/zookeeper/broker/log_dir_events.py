@@ -4,8 +4,6 @@ The notification contains only the broker id. The controller then sends a Leader
 errors in the response identify the offline replicas.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection
 from typing import Final

@@ -14,8 +14,6 @@ As in Kafka 3.9, the controller acts on:
 Any other change to a topic's znode is reverted. Otherwise, a later controller could lose the topic.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable
 from functools import partial

@@ -5,8 +5,6 @@ marked as pending. The next round is then built from the latest metadata image. 
 broker, and a retry never carries stale state.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Callable, Collection, Iterable

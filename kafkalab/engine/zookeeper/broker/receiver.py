@@ -7,8 +7,6 @@ lists only the partitions on this broker, so applying it immediately would expos
 partitions are therefore not added until the broker receives the UpdateMetadata request, which describes the whole topic.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import TYPE_CHECKING, Any

@@ -6,8 +6,6 @@ As in Kafka, a broker keeps its leader and follower roles when its session expir
 received new state from the controller.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from typing import Final

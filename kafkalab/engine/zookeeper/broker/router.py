@@ -1,7 +1,5 @@
 """Routes requests on a ZooKeeper-mode broker, where the broker and its embedded controller share the same listeners."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Final

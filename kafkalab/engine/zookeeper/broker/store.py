@@ -6,8 +6,6 @@ the controller's own image only after ZooKeeper has committed the writes, so tha
 Offsets come from an in-memory record counter and are not persisted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 The broker reads these znodes directly. The controller is not involved.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Iterable
 from typing import Final

@@ -8,8 +8,6 @@ As with ZooKeeper's Java client, only a server can declare the session expired. 
 The client then fails all requests with SESSION_EXPIRED, drops its watches and opens a new session, as Kafka's brokers do.
 """
 
-from __future__ import annotations
-
 import logging
 from collections import deque
 from collections.abc import Callable, Iterable

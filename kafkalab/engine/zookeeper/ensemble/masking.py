@@ -1,7 +1,5 @@
 """Finds secret config values in a znode's JSON data. The data may be truncated or malformed, so it is scanned rather than parsed."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

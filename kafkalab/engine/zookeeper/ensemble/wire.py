@@ -8,8 +8,6 @@ server's zxid and an error code. An error reply contains nothing else.
 Encoders return whole frames. Decoders take a frame body from :class:`ZkFrames`, and raise :class:`ZkMalformed` if it is invalid.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from collections.abc import Callable, Iterable

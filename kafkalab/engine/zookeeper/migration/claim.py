@@ -5,8 +5,6 @@ that no broker can be elected controller. The ``/migration`` znode is created on
 control to the brokers.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.zookeeper.ensemble.wire import OpCode, ZkRequest

@@ -3,8 +3,6 @@
 The broker does not replicate the metadata log, so it cannot get the leader from Raft.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING
 

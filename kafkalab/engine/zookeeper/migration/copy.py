@@ -1,7 +1,5 @@
 """Builds the metadata transaction that copies the metadata from ZooKeeper into the KRaft metadata log."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

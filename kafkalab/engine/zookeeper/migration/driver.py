@@ -11,8 +11,6 @@ During a rollback, the KRaft controller stays inactive, so the metadata cannot c
 releases ``/controller``. This ensures that the next controller does not find a stale ISR or epoch.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial

@@ -8,8 +8,6 @@ Before each step, the caller must wait until the migration driver has reached :f
 all partitions must be in sync.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

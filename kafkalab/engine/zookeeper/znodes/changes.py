@@ -1,7 +1,5 @@
 """Watches Kafka's change notification znodes, which tell brokers that a config, ACL or delegation token has changed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final

@@ -5,8 +5,6 @@ precondition: the znode must have a specific version, or must not exist. If the 
 first attempt succeeded.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial

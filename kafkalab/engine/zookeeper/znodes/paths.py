@@ -1,7 +1,5 @@
 """The ZooKeeper paths that Kafka 3.9 uses."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -5,8 +5,6 @@ ids and by electing an initial leader for any partition that has no state znode.
 ZooKeeper. Topics with an unreadable znode are skipped.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Container

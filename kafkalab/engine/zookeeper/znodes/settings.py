@@ -4,8 +4,6 @@ One znode can map to several metadata records. For example, a user's znode conta
 skipped, and a znode that cannot be parsed at all is ignored.
 """
 
-from __future__ import annotations
-
 import hashlib
 import math
 import uuid

@@ -1,7 +1,5 @@
 """A local copy of parts of the ZooKeeper tree, with helpers that read znodes and create Kafka's base paths."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial

@@ -4,8 +4,6 @@ Functions named ``*_value`` encode, and functions named ``*_of`` decode. Any Zoo
 None for data that is invalid or cannot be represented in a metadata record.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Callable, Iterable, Mapping

@@ -11,8 +11,6 @@ can use or repair any partial result:
 - A change notification is written after the znode that it refers to.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Collection, Mapping
 from typing import Final

@@ -1,7 +1,5 @@
 """Collects the secrets, SCRAM users and ACLs of a Compose cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalab.engine.common.texts import translatable

@@ -1,7 +1,5 @@
 """Builds the cluster options for a Compose file."""
 
-from __future__ import annotations
-
 import difflib
 import os
 import re

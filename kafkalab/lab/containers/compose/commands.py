@@ -1,7 +1,5 @@
 """Finds options and tool calls in a Compose service's commands, without running them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Reads broker configs from the Kafka services in a Compose file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Compares KafkaLab's default configs with those of the containers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds the project files that a Dockerfile copies into its image."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

@@ -4,8 +4,6 @@ Values are built directly from parser events, because PyYAML's loaders behave di
 boolean and ``22:22`` as a number, and reject duplicate anchors. This module returns every scalar as a string or None.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path

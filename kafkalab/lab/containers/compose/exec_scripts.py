@@ -1,7 +1,5 @@
 """Finds the ``docker exec`` commands in a project's scripts that a relay cannot run, and rewrites them for the host."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re

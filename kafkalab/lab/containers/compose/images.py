@@ -1,7 +1,5 @@
 """Uses a container image's name and tag to determine which software and Kafka version the image contains."""
 
-from __future__ import annotations
-
 import re
 from typing import Final, NamedTuple
 

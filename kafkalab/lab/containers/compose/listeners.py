@@ -4,8 +4,6 @@ Each listener keeps its name and security protocol, and binds to the host port t
 file determine which listener is intended for clients on the Docker host. They are never bound to or looked up.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace

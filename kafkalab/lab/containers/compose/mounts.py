@@ -1,7 +1,5 @@
 """Finds the local file behind a path in a container. Only files inside the project directory are read, and nothing is written."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Converts ``redpanda start`` options and Redpanda's SASL properties to the equivalent Kafka broker environment variables."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

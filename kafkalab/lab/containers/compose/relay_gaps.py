@@ -1,7 +1,5 @@
 """Warns about the services that need more of a replaced container than its relay offers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress

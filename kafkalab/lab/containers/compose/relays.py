@@ -1,7 +1,5 @@
 """Plans the relays that take the place of a Compose project's Kafka services, so that its other services can run unchanged in Docker."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from importlib.resources import files
 from ipaddress import ip_address

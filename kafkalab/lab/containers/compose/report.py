@@ -1,7 +1,5 @@
 """Reports which parts of a Compose file were used and which were ignored."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final
 

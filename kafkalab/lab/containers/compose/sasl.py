@@ -1,7 +1,5 @@
 """Finds a broker container's SASL users, in its JAAS file and in the variables of Bitnami's image."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Final

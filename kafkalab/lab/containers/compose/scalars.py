@@ -3,8 +3,6 @@
 Compose reads them as numbers, booleans or dates if it can, and formats them again in Go's way. The password ``0123`` becomes ``83``.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from contextlib import suppress

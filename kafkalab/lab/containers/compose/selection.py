@@ -1,7 +1,5 @@
 """Decides which services are Kafka nodes, ZooKeeper servers and schema registries, and which of them form the cluster to start."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

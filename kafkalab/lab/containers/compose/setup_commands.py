@@ -1,7 +1,5 @@
 """Reads the topics, SCRAM users and ACLs that the commands of Compose services would create."""
 
-from __future__ import annotations
-
 import re
 import secrets
 from collections.abc import Iterable, Iterator

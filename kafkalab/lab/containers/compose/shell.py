@@ -4,8 +4,6 @@ Variables, ``for`` loops, functions and mounted scripts are followed, as are the
 Conditions are not evaluated, so the commands of every branch are included. Any other computed text becomes :data:`~.mounts.UNKNOWN`.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Splits the shell scripts of Compose services into statements. Words keep their quotes and variables."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from typing import Final

@@ -1,7 +1,5 @@
 """Finds a broker container's key stores, trust stores and their passwords, following the conventions of its image."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import Final

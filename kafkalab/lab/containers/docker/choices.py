@@ -1,7 +1,5 @@
 """Prepares a Compose project for the app's dialog, which lets the user choose who starts the other services."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple

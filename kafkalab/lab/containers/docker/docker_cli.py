@@ -1,7 +1,5 @@
 """Asks the user's ``docker`` command about the engine and a project's containers."""
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import os

@@ -1,7 +1,5 @@
 """Writes the Compose file that replaces the Kafka services with relays. Its merge rules are in /reference/compose-file/merge."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Selects a project's files, variables and profiles as ``docker compose`` does."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Chooses the ports on which the cluster listens for the relays."""
 
-from __future__ import annotations
-
 import itertools
 import zlib
 from typing import Final

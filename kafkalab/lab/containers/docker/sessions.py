@@ -1,7 +1,5 @@
 """Lets a second command find the session that runs a project. As in Compose, the project's name identifies it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

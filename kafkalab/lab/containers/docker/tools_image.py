@@ -3,8 +3,6 @@
 It is built from the running installation, because an installer has no source directory for ``packaging/image/Dockerfile``.
 """
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 from collections.abc import Iterator

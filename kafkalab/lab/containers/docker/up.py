@@ -1,7 +1,5 @@
 """Plans ``docker compose up``. :mod:`kafkalab.runner.compose.up` runs the plan."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Says which values a cluster command sets. Every command that Undo reverts or sends must be listed in ``_EFFECTS``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from itertools import product

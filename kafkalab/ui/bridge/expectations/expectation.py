@@ -1,7 +1,5 @@
 """What a step in the undo history expects to find, and how the present differs from that."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final, NamedTuple

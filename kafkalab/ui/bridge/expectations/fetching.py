@@ -1,7 +1,5 @@
 """Reads from the brokers what a step expects. It blocks, and is imported only when needed, because it loads the Kafka client."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Mapping
 from functools import cache, partial

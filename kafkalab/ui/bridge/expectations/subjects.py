@@ -1,7 +1,5 @@
 """The things that Undo and Redo overwrite, such as a committed offset or a node's state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from typing import Any

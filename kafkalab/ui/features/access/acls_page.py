@@ -1,7 +1,5 @@
 """The table of all ACLs."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QPushButton

@@ -1,7 +1,5 @@
 """Expresses an ACL change as a cluster command and as a ``kafka-acls`` command line."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.acls import WILDCARD, Acl, PatternType, Permission, ResourceType

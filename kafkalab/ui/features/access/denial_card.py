@@ -1,7 +1,5 @@
 """The part of a request's details that gives the reason for a denial, and the ACL change that would allow the request."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QPushButton, QWidget

@@ -1,7 +1,5 @@
 """The dialogs that add and remove an ACL."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

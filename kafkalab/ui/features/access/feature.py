@@ -1,7 +1,5 @@
 """Adds the ACL tab, the explanation of denied requests, and the actions for adding and removing ACLs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, partial
 from typing import TYPE_CHECKING

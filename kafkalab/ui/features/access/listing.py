@@ -1,7 +1,5 @@
 """Polls the cluster's ACLs while a page shows them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject, Signal

@@ -1,7 +1,5 @@
 """Describes denied requests. For each request, suggests an ACL change that would allow it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 

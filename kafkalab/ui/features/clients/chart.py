@@ -1,7 +1,5 @@
 """A card that charts values over time, with a marker for each event."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """A view for reading and copying source code."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QPlainTextEdit
 
 from kafkalab.ui.language import tr

@@ -1,7 +1,5 @@
 """Describes the command that runs an application."""
 
-from __future__ import annotations
-
 from pathlib import PureWindowsPath
 
 from kafkalab.engine.telemetry.runs import Run

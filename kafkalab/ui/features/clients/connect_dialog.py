@@ -2,8 +2,6 @@
 another machine.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The table of TCP connections."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

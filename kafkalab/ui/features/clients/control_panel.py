@@ -1,7 +1,5 @@
 """Arranges the table of applications above their combined output."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, Generic, TypeVar
 

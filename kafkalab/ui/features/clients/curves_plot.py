@@ -1,7 +1,5 @@
 """Plots several named curves, such as the lag of each partition. Importing pyqtgraph is slow, so import this module when it is needed."""
 
-from __future__ import annotations
-
 import html
 from collections.abc import Mapping
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The details of an application and its group, which open in the inspector."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

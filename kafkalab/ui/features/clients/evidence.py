@@ -1,7 +1,5 @@
 """Words an application's exceptions and its stack sample for the card on its page. Does not use Qt."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

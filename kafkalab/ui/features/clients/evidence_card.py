@@ -1,7 +1,5 @@
 """The card that shows an exception or a stack sample, with the line of code and the record."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from typing import Final
 

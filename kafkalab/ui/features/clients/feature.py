@@ -1,7 +1,5 @@
 """Adds the application list and a page for each application."""
 
-from __future__ import annotations
-
 from functools import cache, partial
 from typing import TYPE_CHECKING, Final, cast
 

@@ -1,7 +1,5 @@
 """Explains a group's offset lag where the number alone would mislead."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Final

@@ -1,7 +1,5 @@
 """The control that switches between the groups of an application."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr

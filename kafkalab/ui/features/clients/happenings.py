@@ -1,7 +1,5 @@
 """Adds an application's starts, exits, findings and output to its rows of the timeline."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Builds the header of an application's page."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalab.analysis.ranking import Rank

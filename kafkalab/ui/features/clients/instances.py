@@ -1,7 +1,5 @@
 """Lists an application's instances, with one row for each producer and consumer."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 

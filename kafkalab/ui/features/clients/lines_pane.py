@@ -1,7 +1,5 @@
 """A titled box with a few lines of monospace text, some of which are marked."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Shows the client config needed to connect to a secure cluster, for the selected programming language and user."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The columns beside the messages of the output: time, service and level on the left, logger or link on the right."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The card that shows the output of one service, or of all services together."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The search field of the output, which steps through the rows that match."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 
 from PySide6.QtCore import Qt

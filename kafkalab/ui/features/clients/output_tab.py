@@ -1,7 +1,5 @@
 """The Output tab of an application's page."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QAbstractItemModel
 
 from kafkalab.ui.features.clients.output_panel import OutputPanel

@@ -1,7 +1,5 @@
 """A read-only text of rows that keeps the reader's place and selection while the rows change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Final, NamedTuple

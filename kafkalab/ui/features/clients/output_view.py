@@ -1,7 +1,5 @@
 """The view of programs' output: the messages as plain text, with columns on both sides, folds and links."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Final
 

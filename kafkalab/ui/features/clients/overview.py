@@ -3,8 +3,6 @@
 The built-in consumers that were added to a group share a row.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The tables of the partitions that an application reads and writes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from functools import partial
 from heapq import nlargest

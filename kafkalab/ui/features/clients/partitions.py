@@ -1,7 +1,5 @@
 """The rows of the tables that list the partitions an application reads and writes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final, NamedTuple

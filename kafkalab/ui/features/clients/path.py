@@ -1,7 +1,5 @@
 """A diagram of the topics that an application reads and writes, with the application between them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 

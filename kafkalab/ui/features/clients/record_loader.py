@@ -1,7 +1,5 @@
 """Reads one record, and finds its writer, in the window's cluster or recording."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Tracks which application and client are selected, and defines the base class for pages that depend on this selection."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from PySide6.QtCore import QObject, Signal

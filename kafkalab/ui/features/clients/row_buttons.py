@@ -1,7 +1,5 @@
 """A table cell with the buttons that start and stop an application."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """Keeps the page of a run open when its program connects under another name."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QObject
 
 from kafkalab.ui.model.core.changes import ChangeSet, Part

@@ -1,7 +1,5 @@
 """The dialog that shows and searches the output that is saved on disk, and the link that opens it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from pathlib import Path
 

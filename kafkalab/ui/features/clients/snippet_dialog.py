@@ -1,7 +1,5 @@
 """The dialog that shows sample client code for this cluster."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Generates small, complete producer and consumer examples in several languages. The templates are in ``resources/snippets``."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """The Overview tab of an application's page."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Reports when the connection to an external cluster is made or lost."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.ui.language import tr, tr_message

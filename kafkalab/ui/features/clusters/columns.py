@@ -1,7 +1,5 @@
 """Column definitions for the saved clusters table."""
 
-from __future__ import annotations
-
 import time
 from typing import Final
 

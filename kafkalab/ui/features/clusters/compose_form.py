@@ -1,7 +1,5 @@
 """The dialog that previews the cluster that KafkaLab would create from a Docker Compose file."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from PySide6.QtGui import QFont, QTextBlockFormat, QTextCharFormat, QTextCursor

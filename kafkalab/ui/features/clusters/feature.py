@@ -1,7 +1,5 @@
 """Adds the action that forgets an application."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.links import LinkKind

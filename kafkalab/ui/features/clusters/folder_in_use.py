@@ -1,7 +1,5 @@
 """The dialog shown when another process is using the data directory."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from pathlib import Path
 

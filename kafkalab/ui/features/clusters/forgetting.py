@@ -1,7 +1,5 @@
 """Forgets an application that is gone for good. This changes only what the app shows."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from PySide6.QtGui import QAction

@@ -1,7 +1,5 @@
 """The start page, where the user can create a cluster from a preset and manage saved clusters."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial

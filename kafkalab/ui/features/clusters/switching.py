@@ -2,8 +2,6 @@
 File menu, or drops a directory or a Compose file on the window.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtWidgets import QPushButton

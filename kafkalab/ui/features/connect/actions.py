@@ -1,7 +1,5 @@
 """Connector actions. Each calls a worker's REST API in the background."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from functools import partial
 from typing import TYPE_CHECKING, Final, Literal

@@ -2,8 +2,6 @@
 failed, its stack trace replaces the config.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Adds the Kafka Connect page, and shows connectors in the sidebar, the Flow tab and the cluster map."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The Workers and History tabs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from PySide6.QtWidgets import QPushButton

@@ -1,7 +1,5 @@
 """The input field for one connector config, with its documentation or error below it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final

@@ -1,7 +1,5 @@
 """Keeps the state of each Connect worker group up to date. There is no overhead if the cluster has no worker groups."""
 
-from __future__ import annotations
-
 import time
 from dataclasses import dataclass, field
 from functools import partial

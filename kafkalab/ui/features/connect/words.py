@@ -1,7 +1,5 @@
 """Provides the display text for connector states, and builds the header of the Connect page."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

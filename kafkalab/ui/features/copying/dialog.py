@@ -2,8 +2,6 @@
 dialog is not modal, and copying continues while it is hidden.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Adds the *Copy to…* and *Copy from…* actions."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext

@@ -1,7 +1,5 @@
 """Adds the switch that makes the cluster wait at breakpoints, and the indicator that shows whom it is waiting for."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.features.debugging.indicator import HoldIndicator

@@ -1,7 +1,5 @@
 """The indicator that appears on every page while the cluster holds the timeouts of a paused process."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

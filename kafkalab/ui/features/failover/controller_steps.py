@@ -2,8 +2,6 @@
 the failover chart's time axis.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.analysis.why.zookeeper import succession

@@ -4,8 +4,6 @@ An election takes a few milliseconds, and several of its events share a timestam
 without rewinding the rest of the window.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

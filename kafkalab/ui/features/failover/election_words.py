@@ -1,7 +1,5 @@
 """The sentences and captions of the controller election diagram."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalab.engine.telemetry import events as ev

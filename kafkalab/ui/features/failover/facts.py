@@ -1,7 +1,5 @@
 """Lists which broker was the leader during each period in the failover view. The table can be sorted and exported."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.ui.itemmodels.tables import Column, TableModel

@@ -1,7 +1,5 @@
 """Chooses which partitions get their own row if they do not all fit in the failover view. Partitions whose leader changed take priority."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple

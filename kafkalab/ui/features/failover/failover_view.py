@@ -5,8 +5,6 @@ A partition counts as leaderless from the moment its leader's node goes down. If
 that lost their leader get their own rows. The rest are grouped by leader.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

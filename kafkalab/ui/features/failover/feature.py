@@ -1,7 +1,5 @@
 """Adds the failover view, which shows leadership over time and how each leader was elected."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, cast
 
 from PySide6.QtWidgets import QWidget

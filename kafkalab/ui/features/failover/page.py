@@ -1,7 +1,5 @@
 """The Failover tab: leadership over time, and below it the diagram of an election."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtGui import QHideEvent, QResizeEvent, QShowEvent

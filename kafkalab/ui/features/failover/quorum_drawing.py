@@ -1,7 +1,5 @@
 """Paints the controllers in a circle, with their timers, their vote counts and the messages between them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import cos, hypot, pi, sin
 from typing import Final

@@ -1,7 +1,5 @@
 """Explains and paints why the controller chose one replica as a partition's leader, and not the others."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QPointF, QRectF

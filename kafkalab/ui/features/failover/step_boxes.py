@@ -1,7 +1,5 @@
 """Paints the steps of a controller failover in ZooKeeper mode, as a row of boxes below the axis."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

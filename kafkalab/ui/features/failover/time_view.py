@@ -4,8 +4,6 @@ The view scrolls automatically to keep the current time at its right edge. Autom
 time. It resumes when the user presses Home or drags to the end.
 """
 
-from __future__ import annotations
-
 from time import perf_counter
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Lists the node, network, disk and clock faults that exist now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

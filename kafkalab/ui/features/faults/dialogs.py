@@ -1,7 +1,5 @@
 """Dialogs for injecting node, network, disk and clock faults."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 

@@ -2,8 +2,6 @@
 entries and buttons in notifications do not ask, because they already specify a node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Builds the predefined network isolation commands for the command palette and context menus."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The Faults page: a card for each fault and rule, above the requests that the rules hold."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
 from kafkalab.ui.features.faults.active import ActiveFault, active_faults

@@ -1,7 +1,5 @@
 """The card of a current entry, and the row of a resolved one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Adds the Findings page, and handles the buttons of each finding."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from functools import partial

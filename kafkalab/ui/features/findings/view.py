@@ -1,7 +1,5 @@
 """The Findings page: the current entries, and then those of earlier starts, the advice and the resolved entries."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic, TypeVar
 

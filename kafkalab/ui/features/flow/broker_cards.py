@@ -1,7 +1,5 @@
 """Lays out the box that represents a broker in the topic diagram: its name, state and button. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.features.flow.broker_sizes import CARD_FOOT, FOLLOWERS_LINE

@@ -3,8 +3,6 @@
 After a failover, the room follows the leaders. The broker whose button is under the pointer keeps its place. Nothing else moves a card.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import ceil
 from types import MappingProxyType

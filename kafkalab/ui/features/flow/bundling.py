@@ -1,7 +1,5 @@
 """Folds the nodes of a large graph by name prefix, as the sidebar does. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Ranks the busiest topics without following every swing of their rates. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from heapq import nsmallest
 from math import exp, inf

@@ -1,7 +1,5 @@
 """The widget that displays a diagram. It repaints only the shapes that have changed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import lru_cache, partial
 from itertools import compress

@@ -1,7 +1,5 @@
 """The caption above the Flow diagram, and the displayed topics that it is about. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence, Set
 from enum import Enum, auto

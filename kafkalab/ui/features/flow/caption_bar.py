@@ -1,7 +1,5 @@
 """The bar of constant height at the top of the Flow page. It shows one caption and at most one button."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence, Set
 from typing import Final
 

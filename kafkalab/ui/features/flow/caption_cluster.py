@@ -1,7 +1,5 @@
 """The caption's rules for brokers, controllers and replicas. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final
 

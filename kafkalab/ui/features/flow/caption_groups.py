@@ -1,7 +1,5 @@
 """The caption's rules for consumer groups. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 

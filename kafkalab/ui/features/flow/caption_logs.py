@@ -1,7 +1,5 @@
 """The caption's rules for what has just happened to the displayed logs. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Decides which captions apply to the Flow diagram, and in which order. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

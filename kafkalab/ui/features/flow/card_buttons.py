@@ -1,7 +1,5 @@
 """Chooses the buttons of the topic diagram's cards, and which of them go into a menu. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from functools import lru_cache
 from typing import Final

@@ -1,7 +1,5 @@
 """The sizes of the topic diagram's cards, from roomy to tight. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 

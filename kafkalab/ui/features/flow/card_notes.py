@@ -1,7 +1,5 @@
 """The sentences with which a card in the topic diagram explains what its client has just done. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from math import ceil

@@ -1,7 +1,5 @@
 """Lays out the topic diagram for a file: without buttons, and with its caption and legend. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.features.flow.controller_strip import Status

@@ -3,8 +3,6 @@
 A card has room for everything that it may come to say. What does not fit is elided, and is complete in the tooltip.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.ui.features.flow.card_density import TIGHT, Density

@@ -3,8 +3,6 @@
 The places of all cards and buttons follow from the columns' sizes and :func:`clients_outline`, so they do not move when a state changes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The dialog in which the user chooses an offset for *Your consumer* to commit."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PySide6.QtWidgets import QLineEdit, QWidget

@@ -1,7 +1,5 @@
 """Lays out the parts that the topic diagram's cards share: buttons, headings, notes and buffer lanes. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, Literal
 

@@ -1,7 +1,5 @@
 """The strip above the brokers that shows the controllers and what they are waiting for. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.ui.features.flow.caption import countdown_words

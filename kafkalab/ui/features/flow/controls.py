@@ -1,7 +1,5 @@
 """The controls and live client details that the topic diagram can show on its cards. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.ui.model.core.states import Tone

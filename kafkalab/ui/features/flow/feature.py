@@ -1,7 +1,5 @@
 """Adds the Flow page."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final, cast
 

@@ -4,8 +4,6 @@ All times are measured by the brokers, and are relative to the arrival of the fi
 shown for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The panel at the bottom of the topic diagram that shows each step of the followed record, from the producer to the consumers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 from typing import Final

@@ -1,7 +1,5 @@
 """Names the marks of the topic diagram, on screen and in exports. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from math import ceil, inf
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Lays out the card of *Your consumer* in the topic diagram. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.features.flow.card_density import ROOMY, Density

@@ -2,8 +2,6 @@
 animation stays in sync when the user pauses or rewinds.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from math import inf

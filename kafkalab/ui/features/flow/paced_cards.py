@@ -1,7 +1,5 @@
 """Holds back what the built-in clients report about themselves until the diagram has shown its cause. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Hashable
 from math import inf

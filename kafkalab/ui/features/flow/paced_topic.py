@@ -3,8 +3,6 @@
 It depends only on the model, the captured requests and the time, so a rewound diagram agrees with the live one.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Resets a stopped group's committed offset when the user drags its pin in the topic diagram."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.engine.common.ids import TopicPartition

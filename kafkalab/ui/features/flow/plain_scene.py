@@ -1,7 +1,5 @@
 """Removes the labels from the topic diagram that a first lesson has not taught yet. Does not use Qt."""
 
-from __future__ import annotations
-
 from kafkalab.ui.features.flow.topic_clients import ConsumerGroup
 from kafkalab.ui.features.flow.topic_scene import Broker, ReplicaRow, TopicScene
 from kafkalab.ui.model.core.states import Tone

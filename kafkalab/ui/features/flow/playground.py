@@ -1,7 +1,5 @@
 """Decides which controls the topic diagram offers, and carries out what they ask for."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Decides what the topic diagram shows of a producer's buffer. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple

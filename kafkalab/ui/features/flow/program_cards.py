@@ -1,7 +1,5 @@
 """Adds the built-in clients' own reports and the controls to the topic diagram's scene. Does not use Qt."""
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Converts the laid-out graph of applications and topics into shapes. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from math import ceil
 from typing import Final

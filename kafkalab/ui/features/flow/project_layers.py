@@ -4,8 +4,6 @@ Applications and topics alternate from layer to layer, and every node appears on
 of the others. An edge that skips layers gets a waypoint in each of them, so that it never passes behind a node.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise

@@ -3,8 +3,6 @@
 The positions depend on the graph's shape, its earlier arrangement and the size of the view, but not on rates, lag or status.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """Buttons at the edges of the project graph that point to the unhealthy applications outside the visible area."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final

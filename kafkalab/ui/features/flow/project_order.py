@@ -1,7 +1,5 @@
 """Keeps the nodes of the graph of applications and topics in the order in which the user has seen them. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The Flow page's overview of all applications and topics. It contains the graph, a filter and zoom buttons."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QRectF
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 

@@ -1,7 +1,5 @@
 """The graph of applications and topics. Does not use Qt."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence

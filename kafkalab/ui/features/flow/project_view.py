@@ -1,7 +1,5 @@
 """The widget that shows the graph of applications and topics. It filters the graph, schedules drawing, and handles input."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final, cast
 

@@ -1,7 +1,5 @@
 """The configs of the clients that one click adds to the topic diagram, and the few settings that their cards offer. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final

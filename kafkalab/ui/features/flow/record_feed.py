@@ -5,8 +5,6 @@ rewinding and in recordings. Records that were not captured, for example because
 from the replica logs.
 """
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from functools import partial

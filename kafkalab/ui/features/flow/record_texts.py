@@ -1,7 +1,5 @@
 """Decodes keys and values for the topic diagram with the formats of the Records tab. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property

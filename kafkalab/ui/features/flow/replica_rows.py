@@ -1,7 +1,5 @@
 """Lays out a replica's row in the topic diagram: its role, its whole log, and the pins of its readers. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

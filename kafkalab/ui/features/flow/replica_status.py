@@ -1,7 +1,5 @@
 """Says in a few words what role a replica has in the topic diagram. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.ui.language import tr

@@ -1,7 +1,5 @@
 """Plans the reassignment that raises or lowers a topic's replication factor by one, and moves nothing else. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from kafkalab.ui.language import tr

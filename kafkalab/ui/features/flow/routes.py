@@ -1,7 +1,5 @@
 """Defines identifiers for the arrows in the topic diagram."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 RouteKind = Literal["write", "replicate", "copy", "read"]

@@ -1,7 +1,5 @@
 """Collects what a row in the topic diagram shows of a log: the records that can have a cell, and the readers. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final, NamedTuple
 

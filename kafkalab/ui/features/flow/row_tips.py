@@ -1,7 +1,5 @@
 """The tooltips of a replica's row in the topic diagram. Does not use Qt."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from kafkalab.engine.log.cells import RecordCell

@@ -1,7 +1,5 @@
 """The form in the topic diagram that lets the user send a single record."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal

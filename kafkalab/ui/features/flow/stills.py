@@ -1,7 +1,5 @@
 """Draws the topic diagram at recorded moments, for export."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PySide6.QtCore import QObject

@@ -3,8 +3,6 @@
 A process without a given name is listed twice: under its ``application.id``, and under its own name for its other clients.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterable
 

@@ -3,8 +3,6 @@
 Positions depend on names and on the number of problems, but not on rates or lag.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import ceil
 from typing import Final

@@ -3,8 +3,6 @@
 It has the ranked list's problems, then the busiest topics, and then all names, folded by prefix.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 

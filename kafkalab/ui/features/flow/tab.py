@@ -1,7 +1,5 @@
 """The Flow page. It shows either a graph of all applications and topics, or a diagram of one topic."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Final
 

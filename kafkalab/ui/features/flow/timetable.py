@@ -4,8 +4,6 @@ The real steps are about a millisecond apart. Here, each starts once it has been
 :data:`HOP_MS`. A time of ``-inf`` means "already shown", and ``inf`` means "its cause has not been reported yet".
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from math import ceil, inf

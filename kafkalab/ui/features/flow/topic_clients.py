@@ -1,7 +1,5 @@
 """Collects the producer and consumer details that the topic diagram shows. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple

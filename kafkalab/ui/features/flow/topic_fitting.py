@@ -1,7 +1,5 @@
 """Chooses the scale at which the topic diagram fills its view. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 from typing import Final
 

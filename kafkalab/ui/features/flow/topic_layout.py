@@ -1,7 +1,5 @@
 """Lays out the topic diagram in three columns, with the arrows in the gutters between them. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from functools import cached_property
 from typing import Final

@@ -1,7 +1,5 @@
 """The line above the topic diagram: the topic's name, its partitions, replicas and brokers, and a legend."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from math import ceil, inf

@@ -1,7 +1,5 @@
 """Combines the scenes of several topics into one, in which each broker, application and group appears once. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The Flow page's page for up to three topics: a line of facts, the diagram, and the panel of the followed record."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Collects the broker and replica details that the topic diagram shows. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType

@@ -2,8 +2,6 @@
 comes from the cluster model and from records that are loaded in the background.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from math import inf

@@ -1,7 +1,5 @@
 """The topic diagram's widget. It schedules drawing and animation, and handles input."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Collection, Hashable, Sequence
 from math import inf

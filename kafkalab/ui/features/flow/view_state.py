@@ -1,7 +1,5 @@
 """What the topic diagram's layout needs to know about its view. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """The glossary popup, which explains a term in two sentences and links to the related lesson."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, NamedTuple
 

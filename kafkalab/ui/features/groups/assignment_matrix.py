@@ -1,7 +1,5 @@
 """Shows a group's assignment as a matrix of members and partitions."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Mapping

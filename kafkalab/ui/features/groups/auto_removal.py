@@ -1,7 +1,5 @@
 """The switch that removes group members as soon as their process exits."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QCheckBox

@@ -1,7 +1,5 @@
 """The dialogs for removing group members, deleting a group and exporting a group's offsets."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.client import tool_lines

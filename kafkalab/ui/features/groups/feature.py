@@ -1,7 +1,5 @@
 """Adds the table of groups, the tabs for rebalances and records in flight, and the actions that change a group."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING

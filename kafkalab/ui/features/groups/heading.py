@@ -1,7 +1,5 @@
 """Summarizes a group in one line."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.state.group_statuses import problem_sign

@@ -1,7 +1,5 @@
 """The table of a share group's in-flight records, with totals per outcome."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, NamedTuple
 

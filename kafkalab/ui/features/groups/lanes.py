@@ -1,7 +1,5 @@
 """Converts the steps of a rebalance into lanes: one per partition with its owner over time, and one for what the group waited for."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby, pairwise

@@ -1,7 +1,5 @@
 """Draws rebalances on a common time scale, with one lane per partition."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import cycle
 from math import inf, isfinite

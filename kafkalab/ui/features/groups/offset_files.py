@@ -1,7 +1,5 @@
 """Reads and writes offset CSV files in the format used by ``kafka-consumer-groups --export`` and ``--from-file``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The table of all groups, sorted by lag in descending order."""
 
-from __future__ import annotations
-
 from kafkalab.ui.features.groups.auto_removal import AutoRemovalBox
 from kafkalab.ui.features.groups.rows import COLUMNS
 from kafkalab.ui.language import tr, trn

@@ -1,7 +1,5 @@
 """Confirmation dialogs that appear when the user types a command to overwrite a group's offsets, remove its members or delete it."""
 
-from __future__ import annotations
-
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.groups.dialogs import ask_to_delete, committed_offsets
 from kafkalab.ui.language import tr, trn

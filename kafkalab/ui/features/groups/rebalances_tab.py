@@ -1,7 +1,5 @@
 """The tab that shows a group's rebalances, one at a time, above its current assignments."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import isfinite
 from typing import Final

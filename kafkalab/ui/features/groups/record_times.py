@@ -2,8 +2,6 @@
 consumer groups are on screen.
 """
 
-from __future__ import annotations
-
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """The form for choosing the target of an offset reset."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

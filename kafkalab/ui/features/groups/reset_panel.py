@@ -1,7 +1,5 @@
 """The controls that preview and apply an offset reset, above the partitions on an application's page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Defines the columns of the group table."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

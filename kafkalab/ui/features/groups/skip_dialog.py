@@ -1,7 +1,5 @@
 """The dialog that previews a record and moves a group past it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Works out what it takes to move a group past one record. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

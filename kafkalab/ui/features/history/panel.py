@@ -1,7 +1,5 @@
 """The side panel for a recorded scenario. It shows the guarantee being tested, the scenario's steps, and whether the guarantee held."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Shows a tile for each simulator scenario. Clicking a tile runs the scenario and opens the resulting recording."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Steps through the recording of a scenario."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject, QTimer, Signal

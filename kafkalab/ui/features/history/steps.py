@@ -1,7 +1,5 @@
 """Extracts the steps of a scenario from its recording."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from dataclasses import dataclass
 from operator import attrgetter

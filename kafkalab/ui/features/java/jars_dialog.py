@@ -1,7 +1,5 @@
 """Dialogs that help the user install Java and download the required jars. They are shown before a Java process starts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """Lists the Java processes, and shows the controls and log output for the selected one."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

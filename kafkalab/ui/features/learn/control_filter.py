@@ -1,7 +1,5 @@
 """Hides any controls on the page that the current lesson step does not need. Menus, shortcuts and other pages are not affected."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Shows the current step's action as a Kafka CLI command and as Python code."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtGui import QAction, QGuiApplication, QTextOption

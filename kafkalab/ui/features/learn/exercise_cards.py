@@ -1,7 +1,5 @@
 """The cards that list programming exercises."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 

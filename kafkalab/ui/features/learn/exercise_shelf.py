@@ -1,7 +1,5 @@
 """The *Write it* tab of the Learn page, which lists the built-in programming exercises."""
 
-from __future__ import annotations
-
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 

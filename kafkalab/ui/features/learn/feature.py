@@ -1,7 +1,5 @@
 """Adds the Learn page, its sidebar rows, and command palette entries for the lessons."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path

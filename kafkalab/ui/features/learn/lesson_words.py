@@ -1,7 +1,5 @@
 """The words by which the palette finds a lesson, besides its title. They are English in every language."""
 
-from __future__ import annotations
-
 from typing import Final
 
 _WORDS: Final = {

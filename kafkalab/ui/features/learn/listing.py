@@ -1,7 +1,5 @@
 """Shows a lesson step's source code, records and files in its card."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QFrame
 
 from kafkalab.lessons.view import Listing

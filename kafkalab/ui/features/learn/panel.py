@@ -1,7 +1,5 @@
 """The lesson side panel, with the completed, current and upcoming steps."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """The cards of the puzzles, and the tab of the Learn page that lists them."""
 
-from __future__ import annotations
-
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 

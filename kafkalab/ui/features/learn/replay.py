@@ -1,7 +1,5 @@
 """Replays the most important part of a lesson step in slow motion, then returns to the live view."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject

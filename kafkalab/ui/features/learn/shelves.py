@@ -1,7 +1,5 @@
 """The tabs of the Learn page, which show lessons as cards."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Opens the page specified by a lesson step."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final, Protocol, cast
 

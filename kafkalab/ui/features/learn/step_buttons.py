@@ -1,7 +1,5 @@
 """The current step's buttons. They sit below the scrolling text, so that messages do not move them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtGui import QMouseEvent

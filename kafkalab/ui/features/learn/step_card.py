@@ -2,8 +2,6 @@
 to predict the result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from math import ceil

@@ -1,7 +1,5 @@
 """The input fields shown in a lesson step. They let the learner perform an action without opening a dialog that would cover the diagram."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 

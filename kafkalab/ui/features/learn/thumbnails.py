@@ -1,7 +1,5 @@
 """The thumbnail diagrams in the lesson list. They are drawn in code, so that they adapt to the theme and the display scale."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The line in a page's header that says what became of the records of its topic or application."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

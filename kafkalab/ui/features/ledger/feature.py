@@ -1,7 +1,5 @@
 """Adds the ledger's verdict to the page header."""
 
-from __future__ import annotations
-
 from kafkalab.ui.features.ledger.counts import LedgerLine
 from kafkalab.ui.shell.context import WindowContext
 

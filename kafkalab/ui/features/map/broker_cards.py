@@ -1,7 +1,5 @@
 """Paints a box for each broker, with a row of replicas for each topic."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Paints the map's row labels and legend."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Paints the boxes that represent clients. A placeholder is painted if there are no clients or too many to show."""
 
-from __future__ import annotations
-
 from PySide6.QtGui import QFont, QPainter
 
 from kafkalab.ui.features.map.layout import CARD_PADDING, CLIENT, ClientPlace, StageLayout

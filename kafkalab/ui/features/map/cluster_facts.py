@@ -1,7 +1,5 @@
 """Presents the contents of the cluster view as a table that can be exported or read by a screen reader."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.elections import raft_state

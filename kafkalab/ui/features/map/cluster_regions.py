@@ -1,7 +1,5 @@
 """Builds the hit regions and tooltips for the nodes, replicas and clients in the cluster view."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final

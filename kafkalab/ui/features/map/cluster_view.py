@@ -3,8 +3,6 @@
 This widget only schedules the drawing. A separate module draws each kind of item.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from time import perf_counter
 from typing import Final

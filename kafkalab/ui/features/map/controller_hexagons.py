@@ -1,7 +1,5 @@
 """Paints one hexagon per controller, and the lines from the quorum leader to the other controllers and the brokers."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Final
 

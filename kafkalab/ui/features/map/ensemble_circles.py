@@ -1,7 +1,5 @@
 """Paints the ZooKeeper ensemble: a circle for each server, a line for each broker connection, and a session indicator on each broker."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Final
 

@@ -4,8 +4,6 @@ Each line is labeled with its fault, so that no information is conveyed by color
 affected direction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from math import atan2, cos, hypot, pi, sin

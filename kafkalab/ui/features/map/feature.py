@@ -1,7 +1,5 @@
 """Adds the cluster page, which shows a diagram of the cluster and details about the quorum."""
 
-from __future__ import annotations
-
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.features.map.offers import TourOffer
 from kafkalab.ui.features.map.rates import Rates

@@ -4,8 +4,6 @@ When space is limited, the spacing between items shrinks first. If that is not e
 then as plain squares, and finally only as counts.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Offers the tour: always in the Help menu, and above Flow until the user takes it, declines it or connects their own client."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject

@@ -1,7 +1,5 @@
 """Shows the cluster's inbound and outbound traffic next to the tabs of the cluster page."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QSizePolicy, QWidget

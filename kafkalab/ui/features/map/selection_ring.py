@@ -1,7 +1,5 @@
 """Paints the ring around the selected or hovered item in the cluster view."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final
 

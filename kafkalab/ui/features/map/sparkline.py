@@ -1,7 +1,5 @@
 """A sparkline widget for the cluster's traffic rates."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PySide6.QtCore import QPointF, QSize, Qt

@@ -1,7 +1,5 @@
 """Builds the cluster view's tooltips for controllers, brokers, partitions and clients."""
 
-from __future__ import annotations
-
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel

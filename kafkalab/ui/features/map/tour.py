@@ -3,8 +3,6 @@
 The tour kills a broker only if the user asks it to, and always restarts that broker afterward.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from enum import IntEnum
 from functools import partial

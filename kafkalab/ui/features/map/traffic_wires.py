@@ -1,7 +1,5 @@
 """Lays out the lines that show client and replication traffic in the cluster view."""
 
-from __future__ import annotations
-
 from math import copysign
 from typing import Final, NamedTuple
 

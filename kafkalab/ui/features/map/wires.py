@@ -1,7 +1,5 @@
 """Draws the connection lines in the cluster view, and the animated dots that move along them to show traffic."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from math import log10

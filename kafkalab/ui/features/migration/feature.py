@@ -1,7 +1,5 @@
 """Adds the Migration tab and its actions. Both are hidden for a cluster that was created in KRaft mode."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """The Migration tab. It shows the migration stages, the migration controls, and where the metadata is currently stored."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

@@ -1,7 +1,5 @@
 """Describes the stages of a migration and their progress."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.wording import words_of

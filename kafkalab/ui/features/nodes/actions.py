@@ -1,7 +1,5 @@
 """The actions for adding or removing a broker or controller, and for restarting nodes that are down."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from kafkalab.ui.bridge.calls import COMMANDS, Call, call, tip_of

@@ -1,7 +1,5 @@
 """Adds the node detail page, and the actions that change the cluster's nodes."""
 
-from __future__ import annotations
-
 from kafkalab.ui.features.nodes.actions import add_actions
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.links import Link, LinkKind

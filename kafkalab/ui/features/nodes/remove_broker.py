@@ -1,7 +1,5 @@
 """The confirmation dialog for removing a broker, which shows how much data will be moved."""
 
-from __future__ import annotations
-
 from kafkalab.ui.bridge.calls import COMMANDS, Call, Several, call
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.entities import Node

@@ -1,7 +1,5 @@
 """A generic command dialog, which generates an input field for each of the command's arguments."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final
 

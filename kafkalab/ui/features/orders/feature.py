@@ -1,7 +1,5 @@
 """Adds a generic action for each cluster command that has no dedicated UI. Also parses commands typed into the command palette."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

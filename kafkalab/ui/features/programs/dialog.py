@@ -1,7 +1,5 @@
 """The dialog for configuring a new or existing built-in client."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Adds the tab and actions for built-in clients."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial

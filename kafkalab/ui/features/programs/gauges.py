@@ -2,8 +2,6 @@
 shows in-flight requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 from math import ceil

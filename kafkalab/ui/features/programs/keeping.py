@@ -1,7 +1,5 @@
 """Persists the built-in clients that the user has configured for a cluster."""
 
-from __future__ import annotations
-
 from kafkalab.ui.bridge.programs import PROGRAMS_MAX, ProgramSpec
 from kafkalab.ui.shell.context import WindowContext
 

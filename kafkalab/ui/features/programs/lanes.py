@@ -1,7 +1,5 @@
 """Shows a built-in client's latest records, with one row per partition. Records appear in the order in which they were sent or consumed."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QRectF, Qt

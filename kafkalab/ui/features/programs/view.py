@@ -1,7 +1,5 @@
 """Lists the built-in clients, and shows the internal state of the selected one."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QPushButton, QScrollArea, QSplitter, QWidget
 

@@ -1,7 +1,5 @@
 """Describes the state of a built-in client."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The board: a painted diagram, with a real button for every move."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Adds the page on which puzzles are played. The engine is loaded when the page is first shown."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Final

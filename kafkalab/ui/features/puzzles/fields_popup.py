@@ -1,7 +1,5 @@
 """Shows a waiting message's protocol name and fields."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QPoint, Qt

@@ -1,7 +1,5 @@
 """The panel next to the board: the goal, what just happened, and what to do next."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final, NamedTuple

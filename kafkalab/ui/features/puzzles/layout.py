@@ -1,7 +1,5 @@
 """Places a position's cards, connections and waiting messages on the board. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

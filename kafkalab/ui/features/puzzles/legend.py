@@ -1,7 +1,5 @@
 """The strip below the board that explains a puzzle's Kafka terms."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 

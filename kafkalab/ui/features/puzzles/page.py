@@ -1,7 +1,5 @@
 """The content of the puzzle page: the board, the panel next to it, and the list of moves."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 from typing import Final

@@ -1,7 +1,5 @@
 """Draws the cards of a puzzle's brokers, clients and controller, in the style of the Flow diagram. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """What the board shows of a position. Does not use Qt."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

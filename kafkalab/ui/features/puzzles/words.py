@@ -1,7 +1,5 @@
 """Translates the texts that come from :mod:`kafkalab.puzzles`."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr_message, with_particles
 
 

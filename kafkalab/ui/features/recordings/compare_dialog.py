@@ -1,7 +1,5 @@
 """The dialog that lists the differences between two points in time."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Compares the cluster state at two points in time."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """When the user opens a failed test's recording, this module shows the application that was involved in the failure."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.wording import words_of
 from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS
 from kafkalab.engine.telemetry.recorded import FailureNoted

@@ -1,7 +1,5 @@
 """Fetches the registry's schemas that captured records refer to, so that a recording can be decoded anywhere. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple

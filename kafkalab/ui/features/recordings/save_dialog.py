@@ -1,7 +1,5 @@
 """Asks where to save the recording and what to include, then writes the file in the background."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

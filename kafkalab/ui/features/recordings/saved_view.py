@@ -1,7 +1,5 @@
 """Notes the page and the moment that a window shows, and returns to that page when the recording is opened."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.recording.about import SavedView
 from kafkalab.compat.views import successor_of
 from kafkalab.ui.model.core.links import TRACE, Link

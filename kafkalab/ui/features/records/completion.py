@@ -1,7 +1,5 @@
 """Autocompletes field names in the search box, using the fields of the listed records."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QStringListModel, Qt
 from PySide6.QtWidgets import QLineEdit
 

@@ -1,7 +1,5 @@
 """Explains that records are missing from a list because they were deleted."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The record detail view: key and value as tree, text or hex, the headers, and the batch metadata."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

@@ -1,7 +1,5 @@
 """The list of errors above the records of a dead-letter topic. Clicking an error searches for its records."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

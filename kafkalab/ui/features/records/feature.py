@@ -1,7 +1,5 @@
 """Adds the Records tab and its actions to the topic page, and the metadata log tab to the cluster page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 

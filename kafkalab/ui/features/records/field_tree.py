@@ -1,7 +1,5 @@
 """A tree of names and values, for decoded JSON, headers or batch metadata."""
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from typing import Final

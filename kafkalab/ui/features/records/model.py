@@ -1,7 +1,5 @@
 """The table model for a record listing. It keeps cell text only for the rows near the viewport."""
 
-from __future__ import annotations
-
 import time
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable

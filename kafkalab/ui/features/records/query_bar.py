@@ -2,8 +2,6 @@
 formats.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The menu of saved filters and example filters."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -2,8 +2,6 @@
 from it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cached_property, partial
 from itertools import chain, islice

@@ -1,7 +1,5 @@
 """The table of records."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from functools import cache
 from typing import Final

@@ -1,7 +1,5 @@
 """The Records view: the query fields, the table and the listing status."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

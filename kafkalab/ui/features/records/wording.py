@@ -1,7 +1,5 @@
 """UI text that describes records and record listings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 

@@ -2,8 +2,6 @@
 bytes, and vice versa.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Exports the request list to a file, using a background job. Also exports the sequence diagram as an image."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Final
 

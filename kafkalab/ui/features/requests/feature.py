@@ -1,7 +1,5 @@
 """Adds the Requests page, the Requests tab of a client's page, and their actions."""
 
-from __future__ import annotations
-
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 

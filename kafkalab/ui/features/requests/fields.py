@@ -1,7 +1,5 @@
 """Prepares a captured request's fields for compact display, decoding records in their topic's format."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 

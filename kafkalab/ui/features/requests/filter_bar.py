@@ -2,8 +2,6 @@
 While the user is tracing a record, rebalance or transaction, a title replaces the filter field.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Finds the requests that involve the same record, rebalance or transaction as a given request."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from kafkalab.analysis.dead_letters import Origin

@@ -2,8 +2,6 @@
 arrows between the lanes, in time order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from operator import attrgetter
 from typing import Final, NamedTuple

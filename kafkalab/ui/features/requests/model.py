@@ -1,7 +1,5 @@
 """The Qt table model for the list of captured requests."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Final
 

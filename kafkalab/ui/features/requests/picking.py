@@ -2,8 +2,6 @@
 as a commit, may arrive seconds later.
 """
 
-from __future__ import annotations
-
 import time
 from bisect import bisect_left
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The dialog for setting how much memory captured requests may use."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QSpinBox, QWidget
 
 from kafkalab.ui.bridge.request_feed import CAPTURE_MB_MAX

@@ -1,7 +1,5 @@
 """A request list with its filter and detail view, for all clients or for a single client."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from functools import cached_property, partial

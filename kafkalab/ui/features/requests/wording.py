@@ -1,7 +1,5 @@
 """Formats captured requests for the request list and the sequence diagram."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Final, NamedTuple

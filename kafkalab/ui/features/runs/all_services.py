@@ -1,7 +1,5 @@
 """Starts and stops several applications together."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

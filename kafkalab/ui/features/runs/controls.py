@@ -1,7 +1,5 @@
 """Stops and starts an application's programs, whether the app or ``kafkalab run`` has started them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Withdraws the message about a failed start or stop once the programs have started or stopped after all."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PySide6.QtCore import QObject

@@ -1,7 +1,5 @@
 """Adds the actions that run, stop and start the user's programs, and that follow their log files."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The dialog that asks for the log file of an application that is started elsewhere."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 

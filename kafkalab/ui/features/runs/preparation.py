@@ -1,7 +1,5 @@
 """Reads what a command needs from the user's shell profile and the project's files. This blocks, so it runs in the background."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

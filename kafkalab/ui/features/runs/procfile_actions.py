@@ -1,7 +1,5 @@
 """Adds the actions that open a project's Procfile and write one."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 from functools import partial

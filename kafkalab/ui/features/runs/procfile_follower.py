@@ -1,7 +1,5 @@
 """Keeps the list of services in step with the Procfile."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from PySide6.QtCore import QEvent, QObject

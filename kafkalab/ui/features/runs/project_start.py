@@ -1,7 +1,5 @@
 """Lists a Compose project's services while their images are pulled and their containers start."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The dialog that asks for a command to run."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 from pathlib import Path

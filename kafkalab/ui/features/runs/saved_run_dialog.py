@@ -1,7 +1,5 @@
 """What the dialogs for a command and for a log file have in common."""
 
-from __future__ import annotations
-
 import os
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Follows each run to the application that it turns out to be, and keeps that application's page open."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

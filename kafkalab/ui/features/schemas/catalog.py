@@ -1,7 +1,5 @@
 """Reads subjects from a schema registry and compares their versions. These functions block, and never write to the registry."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from urllib.parse import quote

@@ -1,7 +1,5 @@
 """Computes the line diff of two schemas."""
 
-from __future__ import annotations
-
 from difflib import SequenceMatcher
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The dialog for testing a draft schema. It checks the draft's compatibility with a subject as the user types."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 
 from kafkalab.ui.features.schemas.catalog import Report, Subject, check_draft, load_subject

@@ -1,7 +1,5 @@
 """Adds the Schemas page, and the actions that start and stop the schema registry."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtWidgets import QWidget

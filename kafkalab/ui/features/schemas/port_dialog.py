@@ -1,7 +1,5 @@
 """The dialog that starts the schema registry on a chosen port."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QSpinBox, QWidget

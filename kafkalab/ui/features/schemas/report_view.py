@@ -1,7 +1,5 @@
 """Displays the fields that break compatibility, followed by a diff of the two schemas."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtGui import QColor, QTextCursor, QTextFormat

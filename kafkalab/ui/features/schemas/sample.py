@@ -1,7 +1,5 @@
 """The sample that the empty Schemas page offers: two versions of an Avro record."""
 
-from __future__ import annotations
-
 import json
 from typing import Final
 

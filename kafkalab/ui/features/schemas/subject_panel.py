@@ -1,7 +1,5 @@
 """Displays one subject, and compares any two of its versions."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from PySide6.QtGui import QGuiApplication

@@ -1,7 +1,5 @@
 """The tab for cluster-wide broker configs and feature levels."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QWidget

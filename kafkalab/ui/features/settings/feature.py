@@ -1,7 +1,5 @@
 """Adds the Configs tabs to the topic and cluster pages, and the action that upgrades the cluster's feature levels."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from PySide6.QtWidgets import QWidget

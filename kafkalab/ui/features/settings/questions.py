@@ -2,8 +2,6 @@
 ``topic=None`` refers to the cluster-wide configs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import partial
 

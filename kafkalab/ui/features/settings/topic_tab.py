@@ -1,7 +1,5 @@
 """The tab that shows a topic's configs, and which segments will be deleted next under the retention policy."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.records.times import format_time

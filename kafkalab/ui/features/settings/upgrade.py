@@ -2,8 +2,6 @@
 is irreversible.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.client.features import Feature, describe_features, upgrade_of

@@ -1,7 +1,5 @@
 """Formats and parses human-readable config values, for example ``7 d`` for 604800000."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.amounts import is_integer, parse_integer, parse_size

@@ -1,7 +1,5 @@
 """Asks which period to export as a web page, lets the user edit its frames, and shows the progress of the export."""
 
-from __future__ import annotations
-
 from functools import partial
 from math import ceil, floor
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Draws a web page one frame at a time, so that the window stays responsive, and then saves it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

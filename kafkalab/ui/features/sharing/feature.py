@@ -1,7 +1,5 @@
 """Adds the action that exports a web page."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.actions import Action

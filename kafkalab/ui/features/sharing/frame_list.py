@@ -1,7 +1,5 @@
 """The list in which the user chooses a web page's frames and edits their captions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer, Signal

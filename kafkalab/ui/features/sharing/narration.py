@@ -1,7 +1,5 @@
 """Says what happened at each moment of a web page, in the words of the timeline. Does not use Qt."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.wording import words_of

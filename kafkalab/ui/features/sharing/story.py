@@ -1,7 +1,5 @@
 """Finds the events that concern some topics, and chooses the period and the moments that a web page shows. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Sequence
 from math import inf
 from operator import attrgetter

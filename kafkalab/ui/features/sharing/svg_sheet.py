@@ -4,8 +4,6 @@ Qt repeats the painter's whole state around each shape. Here, each distinct styl
 once and placed with ``use``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from html import escape

@@ -1,7 +1,5 @@
 """Assembles frames of the Flow diagram into one self-contained HTML file."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from hashlib import sha256
 from html import escape

@@ -1,7 +1,5 @@
 """Sends the stepping commands for the application that its page shows."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.evidence import RecordPosition

@@ -1,7 +1,5 @@
 """Adds the Steps tab to an application's page, and the actions that deliver its records step by step."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QWidget

@@ -1,7 +1,5 @@
 """The indicator that appears on every page while an application is stepping."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QPushButton
 
 from kafkalab.analysis.stepping.wording import waiting_text

@@ -1,7 +1,5 @@
 """The card beside the steps: a record's fields, and what followed its delivery."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final, NamedTuple

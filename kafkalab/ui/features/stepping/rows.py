@@ -1,7 +1,5 @@
 """The rows of the Steps tab: the steps that were taken, a line at the gate, and the records that wait."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import Final, NamedTuple
 

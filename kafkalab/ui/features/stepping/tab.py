@@ -1,7 +1,5 @@
 """The Steps tab of an application's page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from PySide6.QtCore import QAbstractItemModel, QEvent, QSignalBlocker, Qt

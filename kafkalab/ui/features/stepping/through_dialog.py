@@ -1,7 +1,5 @@
 """The dialog that moves an application back to where its last process began reading, and starts it stepping."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from functools import partial

@@ -1,7 +1,5 @@
 """Opens the comparison of a join's keys, from a link, a finding or the palette."""
 
-from __future__ import annotations
-
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.applications import shown_group

@@ -1,7 +1,5 @@
 """The dialog that says which keys of a join have no partner, and why."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Builds the graph from a topology description (KIP-1331), and folds its processors into the steps that the user wrote."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import Final
 

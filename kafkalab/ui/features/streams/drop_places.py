@@ -1,7 +1,5 @@
 """Places dropped records in a topology graph: on a step if only one can have dropped them, and otherwise on their topic."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Final, Literal, NamedTuple

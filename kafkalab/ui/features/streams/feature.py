@@ -1,7 +1,5 @@
 """Adds the Topology tab to the page for Kafka Streams applications."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.streams.compare_keys import install_comparison

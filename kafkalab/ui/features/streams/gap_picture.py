@@ -1,7 +1,5 @@
 """Draws both sides of a joined key on one time axis, with the gap between them and the join window."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QPointF, QRectF, QSizeF, Qt

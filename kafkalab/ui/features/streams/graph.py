@@ -1,7 +1,5 @@
 """The graph of a Kafka Streams application: its topics, and the steps between them. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Draws a topology graph, and lets the user select a step."""
 
-from __future__ import annotations
-
 import math
 from itertools import pairwise
 from typing import Final

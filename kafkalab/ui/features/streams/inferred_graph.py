@@ -3,8 +3,6 @@
 The stores are the steps. How they are connected is unknown, so edges lead only to and from their sub-topology.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple

@@ -4,8 +4,6 @@ An edge that spans several columns gets a waypoint in each of them, so that it n
 back below the graph. Sizes are in pixels.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field

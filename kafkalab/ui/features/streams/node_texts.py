@@ -1,7 +1,5 @@
 """Builds the text of each node in a topology graph. The diagram and its table both use it. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, NamedTuple
 

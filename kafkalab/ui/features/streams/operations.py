@@ -1,7 +1,5 @@
 """Tells from the names that Kafka Streams generates which operation a processor or a store belongs to."""
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import Final

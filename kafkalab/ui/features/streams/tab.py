@@ -1,7 +1,5 @@
 """The Topology tab: an application's graph above the store of the selected step, and on request its tasks."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from typing import Final

@@ -1,7 +1,5 @@
 """Draws an application's tasks grouped by instance, including task migrations and state restoration."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Final

@@ -1,7 +1,5 @@
 """Describes a Streams application's totals, rates and tasks. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.telemetry.frameworks import is_streams_topic

@@ -1,7 +1,5 @@
 """Adds *Open terminal* and, in the macOS application, *Shell commands…*."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

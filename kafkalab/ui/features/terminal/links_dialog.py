@@ -1,7 +1,5 @@
 """The dialog that installs and removes the links to the macOS application's commands."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The *Roll now* and *Clean now* actions. They apply to the selected partition, or to the whole topic if no partition is selected."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Explains why compaction or retention has not run on a replica yet, based on the log cleaner status that the broker reports."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.cleaner_wording import why_limited, why_stopped

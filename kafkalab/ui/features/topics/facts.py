@@ -1,7 +1,5 @@
 """Presents a topic's replicas as a sortable, exportable table."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.ui.itemmodels.tables import Column, TableModel

@@ -1,7 +1,5 @@
 """Adds the topic table, the Partitions tab, and the actions that modify a topic."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from PySide6.QtGui import QKeySequence

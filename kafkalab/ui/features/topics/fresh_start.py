@@ -1,7 +1,5 @@
 """The dialog that deletes all records and offsets."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtWidgets import QWidget

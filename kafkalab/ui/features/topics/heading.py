@@ -1,7 +1,5 @@
 """Builds the headers of the topic pages."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalab.ui.itemmodels.inspected_partitions import topic_size

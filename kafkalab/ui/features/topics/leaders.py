@@ -1,7 +1,5 @@
 """The actions for electing leaders and for reassigning a single partition's replicas."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Dialogs for previewing, starting and throttling partition reassignments."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from typing import Final, NamedTuple

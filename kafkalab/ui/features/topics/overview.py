@@ -1,7 +1,5 @@
 """The table of all topics."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Names a topic's producers and consumers next to its tabs."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The dialogs that add partitions and delete records."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import gcd
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The card at the top of the Partitions tab, with replica placement and reassignment progress."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """A topic's Partitions tab: a table of its partitions, above the log and the segments of the chosen partition."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, QSignalBlocker

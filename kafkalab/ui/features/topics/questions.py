@@ -1,7 +1,5 @@
 """Confirmation dialogs for commands that can destroy records: record deletion, log cleaning and unclean leader election."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog

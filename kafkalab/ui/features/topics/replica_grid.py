@@ -1,7 +1,5 @@
 """A grid with a cell for each partition and broker. Each replica is shown as a small badge, which can be dragged to another broker."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final

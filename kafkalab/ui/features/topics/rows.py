@@ -1,7 +1,5 @@
 """Topic metrics and their table columns."""
 
-from __future__ import annotations
-
 from math import inf
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Draws one frame of the segment diagram."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Decides which segment files fit into the segment diagram, and how wide their boxes are. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The segment diagram, which shows a replica's files as boxes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

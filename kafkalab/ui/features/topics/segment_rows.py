@@ -1,7 +1,5 @@
 """Determines the state, age and expected deletion time of each of a replica's segments."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Builds the content of the segment diagram from a replica's telemetry. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The panel below the log view. It shows a replica's segments and retention settings, and explains why the log has not been cleaned yet."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from math import inf

@@ -1,7 +1,5 @@
 """The dialogs that create and delete a topic."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Final
 

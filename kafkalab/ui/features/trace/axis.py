@@ -1,7 +1,5 @@
 """The time axis of a trace. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Adds the Trace page and its actions."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Final, cast
 

@@ -1,7 +1,5 @@
 """Turns the ledger's entries into rows of a trace. The keys and values of lost records come from the captured Produce requests."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import islice
 from typing import Any, Final

@@ -1,7 +1,5 @@
 """The inspector's content for the record that is selected in a trace."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

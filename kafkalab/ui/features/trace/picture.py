@@ -1,7 +1,5 @@
 """Draws the records of a trace and their readers next to a time axis. The ledger's ranges are unrelated, so they get no axis."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from itertools import accumulate, starmap, zip_longest

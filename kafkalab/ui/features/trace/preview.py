@@ -1,7 +1,5 @@
 """Draws the preview of a record's content on one line."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Turns a trace into what its page displays. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Lets the user choose how much of an attached cluster a trace searches."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Signal

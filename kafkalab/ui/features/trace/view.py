@@ -1,7 +1,5 @@
 """The Trace page's content: the search field, the progress and the picture."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial

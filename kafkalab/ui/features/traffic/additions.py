@@ -1,7 +1,5 @@
 """Tells what was added to the demo from what belongs to the user. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple

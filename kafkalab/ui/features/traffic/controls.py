@@ -1,7 +1,5 @@
 """Demo traffic controls: start and stop, records per second, and acks."""
 
-from __future__ import annotations
-
 import math
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Adds the actions and the dialog for demo traffic."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QObject
 
 from kafkalab.ui.features.traffic.controls import TrafficControls

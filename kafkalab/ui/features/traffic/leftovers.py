@@ -1,7 +1,5 @@
 """Finds what is left of the demo once the user has stopped it for a project of their own."""
 
-from __future__ import annotations
-
 from kafkalab.client.built_in_names import DEMO_APPLICATIONS, FORM_CLIENT_ID, MANUAL_CLIENT_ID
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -1,7 +1,5 @@
 """The *Reset demo* action, which restores the first screen."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QObject

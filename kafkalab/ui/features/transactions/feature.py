@@ -1,7 +1,5 @@
 """Adds the table of transactions."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call

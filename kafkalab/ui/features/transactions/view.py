@@ -1,7 +1,5 @@
 """The transactions view. For each transactional id, it shows the latest transaction and any consumers blocked by it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

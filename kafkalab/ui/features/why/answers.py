@@ -2,8 +2,6 @@
 the user can ask about.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Adds the *Why?* action, which uses the inspector to show an explanation of the selected item."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING, Final
 

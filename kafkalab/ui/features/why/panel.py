@@ -2,8 +2,6 @@
 time at which the step happened.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The state of an open exercise, and the background job that checks the learner's program."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from pathlib import Path

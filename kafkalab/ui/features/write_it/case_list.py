@@ -1,7 +1,5 @@
 """Lists an exercise's cases, and explains the one that has failed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path

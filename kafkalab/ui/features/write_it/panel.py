@@ -1,7 +1,5 @@
 """The side panel of a programming exercise."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import Final

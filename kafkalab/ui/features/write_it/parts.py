@@ -1,7 +1,5 @@
 """Small widgets that the parts of the exercise panel share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from PySide6.QtCore import Qt, Signal

@@ -1,7 +1,5 @@
 """The part of the exercise panel with the command, the folder, the starter and the *Check* button."""
 
-from __future__ import annotations
-
 import os
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Lays out a replay from top to bottom: the input, the learner's program and the output. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The Replay page, which only the window with a failed case's recording has."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QRectF, QSizeF

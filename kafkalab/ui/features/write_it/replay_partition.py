@@ -1,7 +1,5 @@
 """Draws one partition of a replay as a card with a log strip. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Final
 

@@ -3,8 +3,6 @@
 The check's marks describe the topics at the end of the case. The recording tells how far each log and each commit had come.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Remembers a learner's folder, starter and command for one exercise."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The editor for a record key or value. Loaded content is preserved byte for byte unless the user edits it."""
 
-from __future__ import annotations
-
 import re
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The dialog that previews dead letters or other selected records, resends them, and reports what was sent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final

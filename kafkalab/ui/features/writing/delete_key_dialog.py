@@ -1,7 +1,5 @@
 """The dialog that deletes a key from a compacted topic by writing a tombstone."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
 from kafkalab.records.writing.drafts import Draft

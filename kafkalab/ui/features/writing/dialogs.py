@@ -1,7 +1,5 @@
 """Opens the dialogs that write and export records. A closed dialog is kept for reuse, so that the user's input is not lost."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from pathlib import Path
 from typing import Final

@@ -1,7 +1,5 @@
 """The dialog that writes records to a file."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping, Sequence
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Adds the actions for writing and exporting records. Also imports files that are dropped on the window."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final

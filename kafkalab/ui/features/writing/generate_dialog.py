@@ -1,7 +1,5 @@
 """The dialog that generates records from a template and sends them at a configurable rate."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from itertools import islice

@@ -1,7 +1,5 @@
 """The editor for record headers. Duplicate names are allowed, and the header order is preserved."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal

@@ -1,7 +1,5 @@
 """The dialog that imports records from a file. The whole file is validated before the first record is sent."""
 
-from __future__ import annotations
-
 import time
 from functools import partial
 from pathlib import Path

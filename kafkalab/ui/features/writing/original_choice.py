@@ -1,7 +1,5 @@
 """Shows a dead letter next to the record that may be its original, and asks which of them to send."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

@@ -1,7 +1,5 @@
 """A table that previews the first few records before they are sent."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from operator import itemgetter
 from typing import Final

@@ -1,7 +1,5 @@
 """The input fields for a single record, used by the dialogs that send records."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The base class of the write and export dialogs. These dialogs are non-modal and keep working while hidden."""
 
-from __future__ import annotations
-
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 

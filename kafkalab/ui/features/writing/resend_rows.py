@@ -1,7 +1,5 @@
 """Describes a plan to resend records: its rows, and the sentences around them. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 

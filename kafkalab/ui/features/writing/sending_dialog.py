@@ -1,7 +1,5 @@
 """Base classes for dialogs that send records. They provide topic selection, compression options and error reporting."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from PySide6.QtGui import QShowEvent

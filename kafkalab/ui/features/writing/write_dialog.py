@@ -1,7 +1,5 @@
 """Dialogs that send a single record: either a new record or an edited copy of an existing record."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 

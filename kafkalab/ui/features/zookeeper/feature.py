@@ -1,7 +1,5 @@
 """Adds the ZooKeeper tab to the cluster page."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr

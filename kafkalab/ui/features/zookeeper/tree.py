@@ -1,7 +1,5 @@
 """The znode tree as a table. Only expanded branches have rows, so even thousands of znodes are cheap to display."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Shows the znode tree next to the ensemble's servers, its sessions and the selected znode."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Final
 

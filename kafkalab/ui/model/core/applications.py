@@ -1,7 +1,5 @@
 """The UI model of a client application and its traffic."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Describes the app's connection to an external cluster."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

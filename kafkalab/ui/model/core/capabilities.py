@@ -1,7 +1,5 @@
 """Decides what the app can see and do on a cluster."""
 
-from __future__ import annotations
-
 from typing import Final, Literal, get_args
 
 from kafkalab.ui.model.core.attachment import Attachment

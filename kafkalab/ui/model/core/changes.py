@@ -1,7 +1,5 @@
 """Tracks the changes made by one ``ClusterModel.apply`` call, so that views can redraw selectively."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import StrEnum
 

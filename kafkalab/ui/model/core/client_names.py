@@ -1,7 +1,5 @@
 """Display names for clients. A client is identified by its application, instance and client id."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from typing import NamedTuple

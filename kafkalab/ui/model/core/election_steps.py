@@ -1,7 +1,5 @@
 """Turns the controllers' election events into steps. Each step holds the roles, timers, messages and vote counts just after one event."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Mapping
 from enum import Enum, auto

@@ -1,7 +1,5 @@
 """Describes partition leader elections and controller elections, including what triggered them and how the winner was chosen."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from types import MappingProxyType

@@ -1,7 +1,5 @@
 """Models the ZooKeeper ensemble: its servers, sessions and znodes, and which broker is the controller."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 

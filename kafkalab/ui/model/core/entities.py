@@ -4,8 +4,6 @@ The components of ``ClusterModel`` own and modify these objects. Views only read
 ``Link`` to it instead of a direct reference.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from dataclasses import dataclass, field
 from functools import partial

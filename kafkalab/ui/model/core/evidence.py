@@ -1,7 +1,5 @@
 """Words an exception or a stack sample in one line."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, StackSample

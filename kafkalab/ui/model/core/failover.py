@@ -7,8 +7,6 @@ A *wait* is a period in which the partition has a leader, but acks=all writes ar
 It starts with the first record that the follower fails to fetch. It ends when the follower's removal from the ISR is committed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Final, NamedTuple

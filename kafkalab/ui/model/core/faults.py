@@ -4,8 +4,6 @@ Each endpoint of a link (``party`` in the code) is either a single node or the s
 direction. Both directions are stored together here, because the UI draws a link as a single line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final

@@ -1,7 +1,5 @@
 """Routes telemetry to the components of ``ClusterModel``. Each component provides a table of event handlers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Helper functions for layered graph layout. They do not depend on the graph's orientation or on how it is drawn."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise

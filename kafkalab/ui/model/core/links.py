@@ -4,8 +4,6 @@ All views use ``Link`` objects to identify the selected item, the hovered item, 
 click in one view can select the same entity in every other view.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Reconciles the offsets of a partition's replicas, which brokers report at different times."""
 
-from __future__ import annotations
-
 from kafkalab.ui.model.core.entities import GroupPartition, Partition, Replica
 
 

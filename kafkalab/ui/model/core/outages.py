@@ -1,7 +1,5 @@
 """Measures the impact of each broker outage: how long partitions had no leader, and how long producers got no response."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final
 

@@ -1,7 +1,5 @@
 """The latest output of one run."""
 
-from __future__ import annotations
-
 from collections import deque
 from dataclasses import replace
 from typing import Final

@@ -1,7 +1,5 @@
 """Computes rates from counters, and stores short time series for charts."""
 
-from __future__ import annotations
-
 from array import array
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Stores a group's recent rebalances. Each rebalance is a sequence of steps reported by the coordinator."""
 
-from __future__ import annotations
-
 from collections import deque
 from dataclasses import dataclass, field
 from typing import Final

@@ -4,8 +4,6 @@ Model checkpoints share the arrays in a ``Trail`` instead of copying them. Copyi
 ``Trail``.
 """
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_right
 from typing import Any

@@ -1,7 +1,5 @@
 """Predicts leader elections by running the controller's own rule on the state that it has reported."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Translates the error explanations in :mod:`kafkalab.analysis.error_catalog` into the user's language."""
 
-from __future__ import annotations
-
 from kafkalab.analysis import error_catalog
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.language import tr, tr_message

@@ -1,7 +1,5 @@
 """Predicts which segments of a topic are deleted next, under current or proposed configs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from math import inf

@@ -1,7 +1,5 @@
 """Predicts whether a Produce request would currently succeed with acks=0, acks=1 and acks=all. It uses the same data as the other views."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final

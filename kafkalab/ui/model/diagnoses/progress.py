@@ -2,8 +2,6 @@
 startup.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.telemetry.levels import LogsLevel

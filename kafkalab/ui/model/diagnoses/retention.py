@@ -4,8 +4,6 @@ The logic mirrors ``engine.log.partition.retention``, which deletes whole segmen
 age check, stops at the first segment that must be kept.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Finds the errors that brokers have returned to an application."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.error_catalog import is_retried

@@ -1,7 +1,5 @@
 """Finds the built-in consumers that were added to a group. Each is an application of its own, but lists show one row for the group."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import reduce
 

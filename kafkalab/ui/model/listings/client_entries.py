@@ -3,8 +3,6 @@
 The cluster map draws a whole consumer group as one box. This list instead has a separate entry for each member with a distinct client id.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Extracts the curves that the charts and trend columns show for applications and groups."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import IntEnum
 from typing import Final

@@ -1,7 +1,5 @@
 """Predicts when a silent broker is fenced and who takes over its partitions, and measures what a failover has interrupted."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from math import inf
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Filters the detected problems (findings) by application or group."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Computes whether a lag is growing or shrinking."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.language import tr

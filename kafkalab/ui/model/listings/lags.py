@@ -1,7 +1,5 @@
 """Selects the lag that a page shows. This is the lag from an application's summary or, if there is none, the offset lag of its groups."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

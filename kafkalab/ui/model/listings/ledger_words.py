@@ -1,7 +1,5 @@
 """Formats ledger counts and entries for display."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 

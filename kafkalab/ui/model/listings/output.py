@@ -1,7 +1,5 @@
 """Lists what an application has printed, with marks for gaps, starts and exits."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from heapq import merge

@@ -1,7 +1,5 @@
 """Groups a run's lines into entries: a message with its stack trace or other details, and its direct repeats."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Hashable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Finds the groups of entries that a program prints again and again, such as a log line and its stack trace."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from operator import attrgetter
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Selects what to remember of a cluster's applications."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Maintains the list of captured requests that match a filter. The list is updated incrementally, so that no request is tested twice."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from operator import attrgetter

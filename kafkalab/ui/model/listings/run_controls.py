@@ -1,7 +1,5 @@
 """Decides what can be done with the programs that KafkaLab runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted

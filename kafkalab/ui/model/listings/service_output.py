@@ -1,7 +1,5 @@
 """Merges the output of several services, filters it, and lays it out as rows that fold."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from heapq import merge

@@ -1,7 +1,5 @@
 """Finds the members whose sessions are running out."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.levels import GroupMemberLevel

@@ -1,7 +1,5 @@
 """Selects the findings about skipped records, for the ranked list and the ledger's verdict."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING

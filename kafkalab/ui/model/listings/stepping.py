@@ -1,7 +1,5 @@
 """Relates the gauges of stepping to the applications of the model."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.identity import is_named
 from kafkalab.engine.telemetry.stepping import SteppingLevel
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Decides which timeline rows are about an item."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev

@@ -1,7 +1,5 @@
 """Tells a project's services from the tools and one-shot scripts that are run next to them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.applications.tool_names import is_tool_name

@@ -1,7 +1,5 @@
 """Lists the applications and groups that write to or read from a topic."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

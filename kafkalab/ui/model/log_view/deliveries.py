@@ -1,7 +1,5 @@
 """Converts a share group's delivery states for one partition into the offset ranges and text that the log view displays."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from math import ceil
 from typing import Final

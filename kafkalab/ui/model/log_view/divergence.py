@@ -2,8 +2,6 @@
 before truncating (KIP-320).
 """
 
-from __future__ import annotations
-
 from kafkalab.engine.log.partition.epochs import LeaderEpochs
 from kafkalab.ui.model.core.entities import Partition, Replica
 

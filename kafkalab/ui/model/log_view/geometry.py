@@ -4,8 +4,6 @@ Offsets reach 2⁶³, but a float represents integers exactly only up to 2⁵³.
 before conversion to float.
 """
 
-from __future__ import annotations
-
 from fractions import Fraction
 from math import ceil, floor, inf
 from typing import Final, NamedTuple

@@ -2,8 +2,6 @@
 user is viewing a past state and the log has changed since then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import islice
 from typing import Final

@@ -1,7 +1,5 @@
 """Classifies a replica's records: replicated, unreplicated, transactional, about to be truncated, lost or duplicated."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 

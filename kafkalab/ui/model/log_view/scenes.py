@@ -1,7 +1,5 @@
 """Builds the content of the log view, which shows either a partition's replicas or a topic's partitions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import product

@@ -2,8 +2,6 @@
 visible offset.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import Enum, auto
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """The three facts that the app shows about an application, each with the mark that concerns it."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.analysis.applications.facts import NONE_PRINTED, NOT_READ, observed_facts, run_fact, unconnected_fact

@@ -1,7 +1,5 @@
 """Shortens an entry to one sentence, for the banner and the time strip. Its card in *Findings* has the whole text."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.findings import Finding

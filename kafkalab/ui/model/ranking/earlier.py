@@ -1,7 +1,5 @@
 """Decides which entries belong to an earlier start of their application. They are listed apart, and mark nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from kafkalab.engine.telemetry.findings import Finding

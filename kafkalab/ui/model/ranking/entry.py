@@ -1,7 +1,5 @@
 """An entry in the ranked list, and how each rank is shown."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
 from typing import Final, NamedTuple

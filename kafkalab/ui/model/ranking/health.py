@@ -1,7 +1,5 @@
 """Decides what the pill in the top bar shows."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.analysis.ranking import Rank

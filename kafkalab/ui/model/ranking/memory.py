@@ -1,7 +1,5 @@
 """Holds the part of the ranked list that survives a restart of the app."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable
 from dataclasses import replace

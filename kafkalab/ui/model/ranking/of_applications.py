@@ -1,7 +1,5 @@
 """Words the ranked problems of applications as entries."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final

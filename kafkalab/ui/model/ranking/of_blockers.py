@@ -1,7 +1,5 @@
 """The entries for records on which an application kept failing before the app was restarted, and which its group has yet to get past."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The entries about the cluster: an outage with its symptoms, and a schema registry that does not run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final

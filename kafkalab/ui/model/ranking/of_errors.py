@@ -1,7 +1,5 @@
 """Adds the errors that brokers have returned to clients to the list. They mark nothing, because the findings say whether they matter."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Lets an application's entry lead with the exception or the stack sample that explains it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

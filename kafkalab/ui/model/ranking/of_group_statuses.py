@@ -1,7 +1,5 @@
 """Words the statuses of an attached cluster's groups as entries."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

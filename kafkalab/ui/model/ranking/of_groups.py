@@ -1,7 +1,5 @@
 """The entries that follow from a group's state alone, without captured requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

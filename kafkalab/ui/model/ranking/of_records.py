@@ -1,7 +1,5 @@
 """The entries about records: dead letters, and records that were lost, duplicated, reordered or skipped."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalab.analysis.dead_letters import is_dead_letter_name

@@ -1,7 +1,5 @@
 """The entries for findings about skipped records. They outlast their findings, because the records stay unprocessed."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple

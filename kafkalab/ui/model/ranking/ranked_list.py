@@ -1,7 +1,5 @@
 """The one list that decides what is marked, and how."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Remembers which records were resent from the app. They stay in their topic, so the cluster cannot tell."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence

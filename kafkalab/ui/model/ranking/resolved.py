@@ -1,7 +1,5 @@
 """Lists the errors and warnings that have ended."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final

@@ -9,8 +9,6 @@ A checkpoint goes through three stages:
 3. When the checkpoint is restored, the per-partition state is rebuilt from the lists first. The remaining state is then unpickled.
 """
 
-from __future__ import annotations
-
 import io
 import math
 from collections.abc import Iterator

@@ -10,8 +10,6 @@ becomes::
 The columns contain only immutable values, so they can be pickled later even if the original objects have changed by then.
 """
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, is_dataclass

@@ -7,8 +7,6 @@ updates, so it also reproduces any state that was derived from earlier events.
 The recording modules are not imported until the first telemetry arrives, which is after the window's first paint.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence

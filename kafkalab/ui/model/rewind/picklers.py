@@ -5,8 +5,6 @@ just keeps references to them. *Deferred* objects hold per-partition state, and 
 copied into flat lists and pickled later.
 """
 
-from __future__ import annotations
-
 import io
 import pickle
 from bisect import bisect_left

@@ -1,7 +1,5 @@
 """Remembers when offsets advanced in the last few seconds, so that a diagram can show those steps one after the other."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from typing import Final, Literal, NamedTuple

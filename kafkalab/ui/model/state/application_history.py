@@ -1,7 +1,5 @@
 """Samples an application's lag, write rate and Produce latency for its charts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalab.ui.model.core.applications import Application

@@ -1,7 +1,5 @@
 """Decides which applications from before the cluster's start are listed, and which applications the user has forgotten."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import NamedTuple

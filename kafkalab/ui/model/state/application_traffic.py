@@ -1,7 +1,5 @@
 """Computes an application's record rates for each topic."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

@@ -5,8 +5,6 @@ run on the connections' gauges. An attached cluster has neither, so it has only 
 and so are runs that have not connected.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Final

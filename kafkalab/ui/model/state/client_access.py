@@ -1,7 +1,5 @@
 """Formats a client's principal, quotas and throttling for display."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Final
 

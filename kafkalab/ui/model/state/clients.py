@@ -5,8 +5,6 @@ If several connections share a client id, :mod:`~kafkalab.ui.model.state.program
 maintains each client's lines, rates and labels. A client keeps the same key as long as any of its connections is open.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Retains recently closed client connections, so that short-lived clients and their errors can still be inspected."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import chain

@@ -3,8 +3,6 @@
 The check only compares the leader's log end offset with its high watermark, so it detects a stall regardless of the cause.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

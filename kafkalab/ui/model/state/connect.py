@@ -1,7 +1,5 @@
 """Describes Kafka Connect's connectors and worker groups for display."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.engine.telemetry.frameworks import WORKER_PROTOCOL

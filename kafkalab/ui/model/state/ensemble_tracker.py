@@ -2,8 +2,6 @@
 reports.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry import zookeeper as zk

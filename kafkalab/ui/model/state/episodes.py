@@ -1,7 +1,5 @@
 """Remembers when outages and the problems of applications began and ended."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Gives each group the color that it has in every diagram."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Final
 

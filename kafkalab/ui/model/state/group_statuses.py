@@ -1,7 +1,5 @@
 """Holds the statuses of an attached cluster's groups, and remembers the problems that have ended."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Mapping
 from typing import Final, NamedTuple

@@ -7,8 +7,6 @@ The samples may not go back far enough to show when the high watermark passed th
 the record at the committed offset. The groups table in the UI fetches that record's timestamp.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final

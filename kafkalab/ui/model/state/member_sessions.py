@@ -1,7 +1,5 @@
 """Tracks the sessions that keep members in their groups."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from math import inf
 from typing import NamedTuple

@@ -4,8 +4,6 @@ The cluster host reports whether a node's process is running. The active control
 node's state is derived from both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final

@@ -8,8 +8,6 @@ A partition is leaderless from the time that its leader goes down until the cont
 leaderless if the elected broker does not report itself as the leader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Samples the rates of an attached cluster, whose offsets and sizes are read at different times."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping
 from copy import copy
 from typing import Final, NamedTuple

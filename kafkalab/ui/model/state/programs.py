@@ -14,8 +14,6 @@ Applications with the same client id and behavior cannot be told apart, so they 
 applications share a default client id, the UI shows the count as a range instead of guessing.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Tracks the controller quorum, and derives the active controller from each member's reported state."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev

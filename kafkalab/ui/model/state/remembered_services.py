@@ -1,7 +1,5 @@
 """Keeps a program's services apart after a restart of the cluster, which splits a program only once it has seen two of them."""
 
-from __future__ import annotations
-
 import zlib
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping

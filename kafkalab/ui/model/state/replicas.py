@@ -1,7 +1,5 @@
 """Tracks the replica state that brokers report: offsets, sizes, segments, and log details such as leader epochs and transactions."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """Keeps the commands that report to the cluster, and their latest output."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """Models Kafka Streams applications by combining group metadata with the activity on their instances' connections."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field

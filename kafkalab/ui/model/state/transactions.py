@@ -5,8 +5,6 @@ A READ_COMMITTED consumer reads up to the last stable offset, which is the first
 that never commits therefore blocks all READ_COMMITTED consumers of the partition.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition

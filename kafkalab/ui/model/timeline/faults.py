@@ -4,8 +4,6 @@ Changes that come from one command share one timeline row. For example, isolatin
 row.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Final
 

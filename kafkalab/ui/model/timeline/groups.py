@@ -1,7 +1,5 @@
 """Timeline rows for consumer group rebalances and coordinator events."""
 
-from __future__ import annotations
-
 import re
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Timeline rows for failed TLS handshakes and SASL logins."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Tracks the Java processes that KafkaLab runs, and adds their events to the timeline."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey, JavaState, JavaStateChanged

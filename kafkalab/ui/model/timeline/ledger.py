@@ -1,7 +1,5 @@
 """Adds an entry to the timeline and the Failover tab when acknowledged records are lost."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Final
 

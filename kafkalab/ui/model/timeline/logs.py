@@ -1,7 +1,5 @@
 """Timeline rows for log recovery, truncation, compaction, deletion and failures."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.wording.logs import cut

@@ -1,7 +1,5 @@
 """Tracks the progress of a ZooKeeper to KRaft migration, and adds its timeline rows."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry.migration import (

@@ -1,7 +1,5 @@
 """Adds node and quorum events to the timeline, and marks them in the failover view."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final

@@ -2,8 +2,6 @@
 write.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.analysis.wording.partitions import partition_changed

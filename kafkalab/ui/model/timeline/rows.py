@@ -4,8 +4,6 @@ If a row has one event, its text is the event's log message (:mod:`kafkalab.anal
 add details from the cluster model. They also write the text for rows with several events.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

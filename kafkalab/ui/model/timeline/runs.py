@@ -1,7 +1,5 @@
 """Adds the exceptions and exits of the user's programs to the timeline. Their other output gets no rows."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Timeline rows for transactions that timed out."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev

@@ -1,7 +1,5 @@
 """Formats event text for the UI, in the user's language and with the same number formats as the other views."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalab.engine.telemetry.voice import Voice

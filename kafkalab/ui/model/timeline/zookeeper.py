@@ -1,7 +1,5 @@
 """Timeline rows for the ZooKeeper ensemble, its sessions and controller elections."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.telemetry import zookeeper as zk

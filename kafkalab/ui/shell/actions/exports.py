@@ -1,7 +1,5 @@
 """Exports views as images or tables. The timeline can also be exported as a table."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The Help menu: the manual, the data and log locations, and version information."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 from typing import Final, Protocol

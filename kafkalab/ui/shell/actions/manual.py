@@ -1,7 +1,5 @@
 """Shows the manual from ``resources/manual``."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Final

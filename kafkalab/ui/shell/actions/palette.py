@@ -1,7 +1,5 @@
 """The command palette, which finds actions and cluster entities by partial name."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the topics, partitions and groups that an action can run on, from the kinds in its ``on`` and the answers of its ``why_not``."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

@@ -3,8 +3,6 @@
 Changes are saved immediately, except for the recording limits and the saving of output, which are saved when the dialog closes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from PySide6.QtGui import QKeySequence

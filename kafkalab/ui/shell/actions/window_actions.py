@@ -1,7 +1,5 @@
 """The Edit and View menu actions: undo, copy, preferences and theme."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from PySide6.QtCore import Qt

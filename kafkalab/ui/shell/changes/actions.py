@@ -1,7 +1,5 @@
 """Registers actions that change the cluster. This module is imported at startup, before the window is first painted."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A form dialog that builds a cluster command. It shows the equivalent Python call, and stays open until the cluster responds."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Asks for consent to a change that can make an attached cluster skip or delete records."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from PySide6.QtWidgets import QCheckBox

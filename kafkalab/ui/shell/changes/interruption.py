@@ -1,7 +1,5 @@
 """Stops the programs in some groups for a change that needs the groups to be empty, and starts them again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from functools import partial

@@ -1,7 +1,5 @@
 """Removes the group members that a program has left behind, so that nothing waits for their sessions to expire."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Helps the user to empty groups, for changes that Kafka allows only while a group has no members."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from PySide6.QtWidgets import QPushButton

@@ -1,7 +1,5 @@
 """Small widgets shared by the tabs and dialogs that modify the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic
 

@@ -1,7 +1,5 @@
 """Runs cluster queries in the background."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from math import inf

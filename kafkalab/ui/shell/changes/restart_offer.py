@@ -1,7 +1,5 @@
 """Offers to stop a group's programs for a change, and to start them again."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from functools import partial
 

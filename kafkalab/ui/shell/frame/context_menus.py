@@ -1,7 +1,5 @@
 """Builds the context menu for an item such as a broker or a topic. The ⋯ button on the item's page opens the same menu."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from functools import partial
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Remembers which banners the user has dismissed. A banner stays hidden on its page until its problem ends or changes rank."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from dataclasses import replace
 from typing import NamedTuple

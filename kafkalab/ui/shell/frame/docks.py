@@ -1,7 +1,5 @@
 """The dock widgets around the central pane, and their default layout."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

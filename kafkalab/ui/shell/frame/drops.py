@@ -1,7 +1,5 @@
 """Handles drag and drop by passing each dropped file to the feature that can open it."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

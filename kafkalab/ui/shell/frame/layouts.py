@@ -1,7 +1,5 @@
 """Restores the window layout at startup, and manages named layouts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Builds the menu bar. Each action declares where in the menus it belongs."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Keyboard navigation: moving between pages, tabs, panes and filters, and stepping through the selection history."""
 
-from __future__ import annotations
-
 import sys
 from functools import partial
 from typing import Final

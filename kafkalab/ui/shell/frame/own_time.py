@@ -1,7 +1,5 @@
 """Clears the window around a page that shows a stopped simulation."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QObject
 
 from kafkalab.ui.language import tr

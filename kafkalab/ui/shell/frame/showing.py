@@ -4,8 +4,6 @@ The selection is either the entity that the page is about, such as a topic, or a
 on the page opens the inspector.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from PySide6.QtCore import QObject

@@ -1,7 +1,5 @@
 """The navigation sidebar, which lists pages and cluster entities."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """A tree with some of the sidebar's sections. Their headings stay in view while the rows scroll."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import accumulate
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """The timeline panel: a row for each event, with its cause and a link to the affected entity."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from functools import partial
 from math import inf

@@ -1,7 +1,5 @@
 """One row of the inspector."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Final

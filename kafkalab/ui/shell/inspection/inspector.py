@@ -2,8 +2,6 @@
 the panel also predicts whether a Produce request would currently succeed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -5,8 +5,6 @@ A broker cannot be queried while it is down or while the user is viewing the his
 and from captured requests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Final, NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """A panel that contains the log view, its overview bar and its buttons."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from PySide6.QtWidgets import QFrame, QPushButton, QSizePolicy, QWidget

@@ -1,7 +1,5 @@
 """The inspector page for the record selected in the log view."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

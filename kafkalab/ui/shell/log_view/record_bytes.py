@@ -2,8 +2,6 @@
 the two.
 """
 
-from __future__ import annotations
-
 from PySide6.QtCore import Qt
 
 from kafkalab.analysis.requests.stored_batch import ByteRun, ShownBatch, stored_batch

@@ -1,7 +1,5 @@
 """The Details tab, which shows the properties and timeline of the entity displayed on the current page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalab.ui.language import tr

@@ -1,7 +1,5 @@
 """Presents a page's details as a table, for export and for screen readers."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtWidgets import QTableView
 

@@ -1,7 +1,5 @@
 """A table cell that draws the lag of the last two minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """A table panel with a filter field, a row count, sortable rows and an empty state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from typing import Final, Generic
 

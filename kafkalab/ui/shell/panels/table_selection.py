@@ -1,7 +1,5 @@
 """Keeps a table's selection in sync with the selection that all views share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from PySide6.QtCore import QModelIndex, QObject, QPoint, Qt

@@ -1,7 +1,5 @@
 """The timeline's table. The dock shows all of its rows, and a page shows those about its subject."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import inf
 from typing import Final

@@ -1,7 +1,5 @@
 """Applies the user's theme, scale and animation preferences to the window, and saves them in its settings."""
 
-from __future__ import annotations
-
 import os
 from typing import Final
 

@@ -1,7 +1,5 @@
 """What the headers of the Flow page and the Cluster page have in common."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from kafkalab.analysis.ranking import Rank

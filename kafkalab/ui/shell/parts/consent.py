@@ -1,7 +1,5 @@
 """Tracks which changes to an attached cluster need the user's consent, and which one has it."""
 
-from __future__ import annotations
-
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.bridge.record_losses import loss_of
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Explains why a session lacks the capability that an action or a tab needs."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.bridge.saved_clusters import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER

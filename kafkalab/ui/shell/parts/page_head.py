@@ -1,7 +1,5 @@
 """The page header, which contains the title, a summary line and buttons. When there is a problem, the header also shows a diagnosis."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial

@@ -2,8 +2,6 @@
 dialog, from the generic command dialog, or from typed text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The selection shared by all views, and its history."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Final

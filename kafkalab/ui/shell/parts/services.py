@@ -1,7 +1,5 @@
 """Typed services that let features call one another without direct imports."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path

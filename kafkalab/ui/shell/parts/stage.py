@@ -4,8 +4,6 @@ the tab's content, and messages.
 A tab's content is built when it is first shown, so that its imports do not delay startup.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import KW_ONLY, dataclass

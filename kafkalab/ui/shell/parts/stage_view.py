@@ -1,7 +1,5 @@
 """The base class for widget-based views in the central pane."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from PySide6.QtCore import QPoint, Signal

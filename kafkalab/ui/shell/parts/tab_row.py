@@ -4,8 +4,6 @@ A page shows at most six tabs. Related tabs share one entry in the tab bar, and 
 change the page and tab keys that lessons and saved layouts use.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import Final, NamedTuple

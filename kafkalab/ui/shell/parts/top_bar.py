@@ -1,7 +1,5 @@
 """The top bar: the bootstrap address, the worst problem and the command palette button."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QRectF, QSize, Qt, Signal

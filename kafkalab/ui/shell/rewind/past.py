@@ -1,7 +1,5 @@
 """Provides the rewind and playback actions, the recording limits, and the bar that appears when the user has rewound to an earlier time."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """The time slider for the recording, with a mark for each event and a handle at the displayed time."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator
 from math import ceil

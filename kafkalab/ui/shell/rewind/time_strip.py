@@ -1,7 +1,5 @@
 """The strip at the bottom of the window: playback controls, the most important recent event, and running jobs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Final, NamedTuple

@@ -3,8 +3,6 @@
 The page opens for an application or for a group. Either way, it shows the application together with one of its groups.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Lets every feature that writes records follow a topic's partitioner and schemas."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.findings.partitioners import likely_hashes
 from kafkalab.records.writing.conventions import TopicSurvey
 from kafkalab.ui.shell.context import WindowContext

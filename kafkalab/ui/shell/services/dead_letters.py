@@ -1,7 +1,5 @@
 """What any feature that shows records can do with a dead letter: explain it, find its original, and note that it was resent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING

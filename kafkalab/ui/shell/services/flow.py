@@ -1,7 +1,5 @@
 """Lets other features control the Flow view without importing the view's module."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Final, Literal, NamedTuple, Protocol, cast
 

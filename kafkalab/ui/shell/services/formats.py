@@ -1,7 +1,5 @@
 """Provides the record key and value formats shared by all features in a window."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from kafkalab.records.formats import RegistryAddress

@@ -1,7 +1,5 @@
 """The interface that other features use to access lessons without importing the lessons page."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.ui.bridge.course import LessonCourse

@@ -1,7 +1,5 @@
 """Lets other features open a topic's Partitions tab without importing the tab's module."""
 
-from __future__ import annotations
-
 from typing import Protocol, cast
 
 from kafkalab.ui.model.core.links import Link

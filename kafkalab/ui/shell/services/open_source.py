@@ -1,7 +1,5 @@
 """Opens a line of the user's code in an editor."""
 
-from __future__ import annotations
-
 from PySide6.QtCore import QDir, QProcess
 from PySide6.QtGui import QGuiApplication
 

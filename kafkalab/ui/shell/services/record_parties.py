@@ -1,7 +1,5 @@
 """The part of a record's details that names its writer and readers. Any feature that shows records can use it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QSize, Qt, QTimer

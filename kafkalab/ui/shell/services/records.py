@@ -1,7 +1,5 @@
 """Lets other features access the Records view without importing the view's module."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from kafkalab.ui.model.core.links import Link

@@ -1,7 +1,5 @@
 """Lets other features access and extend the request lists without importing the modules that implement those lists."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from functools import partial

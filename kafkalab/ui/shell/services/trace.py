@@ -1,7 +1,5 @@
 """Lets other features trace a value without importing the Trace page's modules."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial

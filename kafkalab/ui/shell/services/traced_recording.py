@@ -1,7 +1,5 @@
 """Prepares a recording file for tracing, when a trace first needs it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Paints the shapes of a diagram."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 from itertools import groupby

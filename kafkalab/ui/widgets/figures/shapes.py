@@ -4,8 +4,6 @@ Shapes are immutable values, so the canvas can find the areas to repaint by comp
 a result of :func:`group_color` or :func:`tint`, or ``#rrggbb``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, field
 from math import log10

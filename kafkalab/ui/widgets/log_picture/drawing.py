@@ -1,7 +1,5 @@
 """Draws one frame of the log view. The cost depends on the visible area, not on the length of the logs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Lays out the groups' pins on the log view's axis, which shows only a part of the log. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

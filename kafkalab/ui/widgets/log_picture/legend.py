@@ -1,7 +1,5 @@
 """The log view's legend, which explains only what is visible."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 

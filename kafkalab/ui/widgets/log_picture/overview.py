@@ -1,7 +1,5 @@
 """The overview strip below the log view, which shows the whole log, its segments and the visible range."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import Qt

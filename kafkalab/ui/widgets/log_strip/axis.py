@@ -3,8 +3,6 @@
 Offsets reach 2⁶³, but a float represents integers exactly only up to 2⁵³, so offsets are subtracted from each other before they are scaled.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 from math import inf

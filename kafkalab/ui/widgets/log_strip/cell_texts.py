@@ -1,7 +1,5 @@
 """Fits a record's offset, key and value into its cell. The offset is never shortened. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """How each record state is drawn. States differ in their outline, hatching or symbol as well as in color. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import Final, NamedTuple

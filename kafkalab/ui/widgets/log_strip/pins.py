@@ -1,7 +1,5 @@
 """Lays out the pins below a strip: each group's committed offset with its lag, and a consumer's position. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

@@ -1,7 +1,5 @@
 """Divides a strip into boxes: one per segment, or one for several segments that are too narrow to tell apart. Does not use Qt."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from operator import attrgetter

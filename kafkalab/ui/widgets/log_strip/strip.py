@@ -1,7 +1,5 @@
 """Lays out one replica's log. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from operator import attrgetter

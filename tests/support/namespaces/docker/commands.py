@@ -1,7 +1,5 @@
 """The stand-in's commands. They run in the process that owns the network, one thread for each call."""
 
-from __future__ import annotations
-
 import graphlib
 import json
 import os

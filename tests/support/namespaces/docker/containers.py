@@ -1,7 +1,5 @@
 """The stand-in's containers, with their states and events."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import signal

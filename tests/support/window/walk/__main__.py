@@ -4,8 +4,6 @@ The steps are split into rounds. Each round uses the next seed, a new cluster, a
 the random choices but not the cluster's timing, so two runs can diverge.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 

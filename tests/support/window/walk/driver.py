@@ -1,7 +1,5 @@
 """The child process for one round of the random walk. It runs the app on a new cluster and performs one step per event loop iteration."""
 
-from __future__ import annotations
-
 import faulthandler
 import json
 import sys

@@ -1,7 +1,5 @@
 """Confines the random walk to its own directory and cluster. New action groups and dialogs are excluded until they are listed here."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Runs one round of the walk in a child process and checks its output. Qt reads the scale factor only once per process."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

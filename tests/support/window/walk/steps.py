@@ -1,7 +1,5 @@
 """Chooses the steps of the random walk. Each step is logged before it runs, so that a crash can be traced to the step that caused it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for the Access view and the client card on a cluster with an authorizer."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

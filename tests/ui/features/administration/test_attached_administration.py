@@ -1,7 +1,5 @@
 """Tests for managing topics and groups on an attached cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for the chart rows (lanes) that are built from a real coordinator's events. The tests use a manual clock."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from math import inf
 

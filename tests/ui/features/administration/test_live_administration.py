@@ -1,7 +1,5 @@
 """Tests for managing topics and groups with the mouse and keyboard on a real cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path

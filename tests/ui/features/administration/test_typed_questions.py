@@ -1,7 +1,5 @@
 """Tests that destructive commands ask for confirmation, even when they are run from the palette or the generic command dialog."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for config values, offset files and the generated command lines for Kafka's tools."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that the app offers to upgrade the feature levels of a data directory from an earlier version."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

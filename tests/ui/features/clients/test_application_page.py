@@ -1,7 +1,5 @@
 """Tests that an application's page covers only that application, even if other processes use the same client id."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

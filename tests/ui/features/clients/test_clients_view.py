@@ -1,7 +1,5 @@
 """Tests for the Clients view with a real cluster and real clients."""
 
-from __future__ import annotations
-
 import runpy
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for how the window shows a crashed application, and for the dialogs that start it again."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
 

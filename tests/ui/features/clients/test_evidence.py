@@ -1,7 +1,5 @@
 """Tests for how exceptions, stack samples and output are worded for an application's page and its entry."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

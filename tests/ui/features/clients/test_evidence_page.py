@@ -1,7 +1,5 @@
 """Tests for the page of an application that has printed an exception, in the whole window."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication

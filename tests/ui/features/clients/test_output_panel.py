@@ -1,7 +1,5 @@
 """Tests for the combined output of all services, in the whole window."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QGuiApplication

@@ -1,7 +1,5 @@
 """Tests for how the view of a program's output takes new lines."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.features.clients.output_columns import OutputColumns

@@ -1,7 +1,5 @@
 """Tests for the page that an application shares with its groups."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Tests that client-supplied names are escaped in copied code snippets."""
 
-from __future__ import annotations
-
 import ast
 import shlex
 from dataclasses import replace

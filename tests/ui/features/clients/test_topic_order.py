@@ -1,7 +1,5 @@
 """Tests for the order of the topics and partitions on an application's Overview tab."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

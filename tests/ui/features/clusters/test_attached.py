@@ -1,7 +1,5 @@
 """End-to-end tests for attaching the app to an external cluster."""
 
-from __future__ import annotations
-
 import socket
 from contextlib import ExitStack, closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for opening a Compose file in the app."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

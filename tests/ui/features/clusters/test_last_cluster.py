@@ -1,7 +1,5 @@
 """Tests for choosing the cluster that the app starts with."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for switching clusters while clients are connected, and for restarting the app after resetting the window."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for opening labs run by other processes, and for preserving the app's own cluster and rules."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

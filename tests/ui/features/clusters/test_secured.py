@@ -1,7 +1,5 @@
 """End-to-end tests for running a secure cluster and attaching to one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """End-to-end tests for saved clusters and their brokers."""
 
-from __future__ import annotations
-
 import errno
 import socket
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the Connect page, its form and the map, with a real cluster and a fake worker."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the switch that waits at breakpoints, and for the indicator that shows a hold."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import psutil

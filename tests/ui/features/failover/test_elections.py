@@ -1,7 +1,5 @@
 """Tests for the election diagram. The controller elections are run by real quorum members on a simulated network."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from itertools import combinations
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the failover view's rows, including how long acks=all writes were blocked and when they resumed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for how the UI shows findings about real clients."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

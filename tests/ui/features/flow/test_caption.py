@@ -1,7 +1,5 @@
 """Tests the rules of the Flow tab's caption, and the strip of controllers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

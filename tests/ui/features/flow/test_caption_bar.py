@@ -1,7 +1,5 @@
 """Tests how the caption's text is wrapped."""
 
-from __future__ import annotations
-
 import pytest
 from pytestqt.qtbot import QtBot
 

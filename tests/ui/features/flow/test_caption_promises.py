@@ -1,7 +1,5 @@
 """Walks through random faults on the real engine in virtual time, and holds the caption to what it says."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable

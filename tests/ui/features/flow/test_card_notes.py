@@ -1,7 +1,5 @@
 """Tests for the sentences on the topic diagram's cards."""
 
-from __future__ import annotations
-
 from syrupy.assertion import SnapshotAssertion
 
 from kafkalab.analysis.requests.transfers import Write

@@ -1,7 +1,5 @@
 """Tests for the producers' and consumers' cards in the topic diagram, without a window or a cluster."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Tests for the Flow tab with sample telemetry."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

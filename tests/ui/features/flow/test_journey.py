@@ -1,7 +1,5 @@
 """Tests that the last step of a record's journey agrees with the trace."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.requests.transfers import Transfers

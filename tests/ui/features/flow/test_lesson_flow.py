@@ -1,7 +1,5 @@
 """Tests for what Flow keeps in view during a lesson."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the Flow tab with a real cluster and real clients."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

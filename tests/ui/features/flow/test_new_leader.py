@@ -1,7 +1,5 @@
 """Tests the records of a leader that was elected before it had learned the last high watermark."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

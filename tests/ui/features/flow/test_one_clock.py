@@ -1,7 +1,5 @@
 """Steps through the frames of a real cluster's diagram, and checks that nothing is drawn before its cause."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from itertools import combinations, pairwise

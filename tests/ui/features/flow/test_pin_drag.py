@@ -1,7 +1,5 @@
 """Tests for resetting an offset by dragging a pin, on a real cluster."""
 
-from __future__ import annotations
-
 from contextlib import closing
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the controls in the Flow tab, with a real cluster and real built-in clients."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Hashable, Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Tests for the project graph's content and layout."""
 
-from __future__ import annotations
-
 from itertools import combinations
 from random import Random
 

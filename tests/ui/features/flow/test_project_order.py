@@ -1,7 +1,5 @@
 """Tests that the project graph's nodes keep their order while the project grows, and their places across a restart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import combinations, pairwise

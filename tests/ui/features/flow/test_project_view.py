@@ -1,7 +1,5 @@
 """Tests for the project graph in the window: what is visible, and what makes it move or repaint."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import Mock

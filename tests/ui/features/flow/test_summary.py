@@ -1,7 +1,5 @@
 """Tests for the first screen of a large cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

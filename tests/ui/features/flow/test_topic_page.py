@@ -1,7 +1,5 @@
 """Tests for the line above the topic diagram, and for the followed record's panel."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the brokers' column of the topic diagram: the strips, the pins and their places."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import combinations, pairwise
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for the button and the switch that remove group members whose process has exited."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that a group's lag is consistent across all views."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for share groups in the UI, live and rewound."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import replace

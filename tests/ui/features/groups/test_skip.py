@@ -1,7 +1,5 @@
 """Tests for moving a group past one record."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """Tests for scenarios in the UI: the History tab, and the panel next to a scenario's recording."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

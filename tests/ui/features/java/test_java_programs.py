@@ -1,7 +1,5 @@
 """Tests for starting a worker from the UI, with a fake Java installation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the lesson panel, its pages and its highlight ring, with the sample cluster and synthetic lesson views."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

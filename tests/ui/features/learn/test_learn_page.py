@@ -1,7 +1,5 @@
 """Tests for the Learn page, a teacher's lesson directory, and the state that a lesson window saves."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

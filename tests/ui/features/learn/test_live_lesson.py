@@ -1,7 +1,5 @@
 """End-to-end tests for lessons on real clusters."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

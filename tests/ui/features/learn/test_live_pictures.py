@@ -1,7 +1,5 @@
 """Tests that the tour and the lessons show what they point at, in a small window. ``lesson_pictures`` does the same for any lesson."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

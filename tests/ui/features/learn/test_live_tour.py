@@ -1,7 +1,5 @@
 """Tests the tour's Poll and Add on the demo, with clicks where the tour's ring points."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that every step fits the lesson panel, that its buttons stay in place, and that no banner answers its question."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the ledger UI with a real cluster and a real producer."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for *Why?* and the ledger UI, with a sample cluster in which broker 2 was killed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

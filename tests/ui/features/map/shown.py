@@ -1,7 +1,5 @@
 """Shows a painted view for tests."""
 
-from __future__ import annotations
-
 from typing import TypeVar
 
 from pytestqt.qtbot import QtBot

@@ -1,7 +1,5 @@
 """Tests for the cluster view's layout, regions and partial redraws."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that elided labels remain distinguishable."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetrics, QImage, QPainter

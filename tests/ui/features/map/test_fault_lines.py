@@ -1,7 +1,5 @@
 """Tests for the routes, labels and regions of the lines drawn for faulty links."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the Migration tab with synthetic telemetry."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for the captions of a built-in client's charts."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.features.programs.gauges import gauges_of

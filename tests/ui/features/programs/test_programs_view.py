@@ -1,7 +1,5 @@
 """Tests for the Programs view with a real cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the Requests page with a real cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

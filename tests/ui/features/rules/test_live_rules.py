@@ -1,7 +1,5 @@
 """Tests for rules and held requests in the UI, with a real cluster and real clients."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that open a project with a Procfile in the app, and use the table of applications."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that run a real consumer from the app."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests that run two services of one program from the app."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for recognizing the commands that this user's app has saved."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for exporting a web page from a window."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from itertools import pairwise

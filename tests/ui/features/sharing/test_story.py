@@ -1,7 +1,5 @@
 """Tests for the choice of a web page's period and frames."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import events as ev

@@ -1,7 +1,5 @@
 """Tests for the HTML of an exported web page."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """Tests that operate an exported web page in Chromium. They are skipped if it is not installed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the Compare keys dialog, with a scripted stream thread."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the store below a topology."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest

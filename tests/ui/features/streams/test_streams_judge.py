@@ -1,7 +1,5 @@
 """Tests that the graphs drawn for real Streams applications match ``Topology.describe()``."""
 
-from __future__ import annotations
-
 import logging
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the Streams application page, with synthetic telemetry and with an attached cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace

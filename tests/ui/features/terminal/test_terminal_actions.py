@@ -1,7 +1,5 @@
 """Tests *Open terminal* and *Shell commands…* in the window."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

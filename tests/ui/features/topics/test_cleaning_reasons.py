@@ -1,7 +1,5 @@
 """Tests for the explanations of why compaction or retention has not run yet."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

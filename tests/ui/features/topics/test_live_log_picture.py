@@ -1,7 +1,5 @@
 """Tests for the log view with a real cluster: keys, compaction, and navigating to a record's bytes."""
 
-from __future__ import annotations
-
 import pytest
 from PySide6.QtCore import Qt
 from pytestqt.qtbot import QtBot

@@ -1,7 +1,5 @@
 """Tests for a topic's Partitions tab."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the content and layout of the segment diagram."""
 
-from __future__ import annotations
-
 from itertools import pairwise, product
 from typing import Any
 

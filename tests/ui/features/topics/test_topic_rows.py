@@ -1,7 +1,5 @@
 """Tests for the rows of the table of topics."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.levels import SegmentFacts, SegmentsKey, SegmentsLevel
 from kafkalab.ui.features.topics.rows import topic_row
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Tests that a trace in a recording agrees with the live trace, and claims nothing that missing requests would have shown."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from contextlib import closing

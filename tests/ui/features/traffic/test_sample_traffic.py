@@ -1,7 +1,5 @@
 """Tests for when the app starts the sample traffic."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the UI with a real cluster in ZooKeeper mode."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

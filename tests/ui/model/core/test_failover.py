@@ -1,7 +1,5 @@
 """Tests for the leadership history and its markers."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.model.core.failover import FailoverHistory
 from kafkalab.ui.model.core.links import Link

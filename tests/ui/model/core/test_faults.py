@@ -1,7 +1,5 @@
 """Tests for injected faults, elections, and their effect on writes."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import events as ev

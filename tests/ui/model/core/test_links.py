@@ -1,7 +1,5 @@
 """Tests that links have value semantics."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.model.core.links import Link, LinkKind
 

@@ -1,7 +1,5 @@
 """Tests for computing rates from counters."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.model.core.applications import TopicTraffic

@@ -1,7 +1,5 @@
 """Tests for predicting whether a write can currently succeed."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Tests that predicted segment deletions match what the engine deletes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from math import inf
 

@@ -1,7 +1,5 @@
 """Tests for grouping open and closed connections into client entries, and for the error messages shown in those entries."""
 
-from __future__ import annotations
-
 import inspect
 from string import Formatter
 

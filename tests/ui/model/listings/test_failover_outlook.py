@@ -1,7 +1,5 @@
 """Tests the predictions about a failover, and that each of its measurements has one value."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry import levels as lv

@@ -1,7 +1,5 @@
 """Tests for attributing findings to clients and groups when applications share a client id."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.findings.diagnoses import memory, relays, schemas
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel

@@ -1,7 +1,5 @@
 """Tests for how the output of services is merged, folded and filtered."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Tests that the divergent log tail predicted by the model matches what real followers truncate."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from random import Random
 

@@ -1,7 +1,5 @@
 """Tests for the log view's axis, viewport and lanes, without Qt."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 
 import pytest

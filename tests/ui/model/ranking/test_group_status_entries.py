@@ -1,7 +1,5 @@
 """Follows an attached cluster's groups from the poller's rounds and the fetched batches to the ranked list and the top bar."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from types import SimpleNamespace

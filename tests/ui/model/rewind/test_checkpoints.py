@@ -1,7 +1,5 @@
 """Tests that a checkpoint is a complete copy with no shared mutable state, regardless of when it is packed."""
 
-from __future__ import annotations
-
 import gc
 import weakref
 from array import array

@@ -1,7 +1,5 @@
 """Tests that past states are rebuilt exactly, within resource limits, and can be compared."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import asdict, replace
 from functools import partial

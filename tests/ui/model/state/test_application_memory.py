@@ -1,7 +1,5 @@
 """Tests for the applications that are remembered from before the cluster's start, and for forgetting applications."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

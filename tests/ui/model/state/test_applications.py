@@ -1,7 +1,5 @@
 """Tests for building applications from connections, group members and summaries."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.applications.lifecycle import APPLICATIONS_MAX

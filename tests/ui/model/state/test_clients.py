@@ -1,7 +1,5 @@
 """Tests for grouping connections into clients, and for updating a client's card and lines."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

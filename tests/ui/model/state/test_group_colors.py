@@ -1,7 +1,5 @@
 """Tests for the colors of groups."""
 
-from __future__ import annotations
-
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.state.group_colors import GroupColors

@@ -1,7 +1,5 @@
 """Tests for group lag and rebalances."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.ui.model.cluster import ClusterModel

@@ -1,7 +1,5 @@
 """Tests for the UI model of the quorum."""
 
-from __future__ import annotations
-
 from kafkalab.ui.model.core.entities import Quorum, QuorumMember
 
 

@@ -1,7 +1,5 @@
 """Tests for runs and their output in the UI model."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.remembered import RememberedApplication

@@ -1,7 +1,5 @@
 """Tests for how the model identifies the transactions that block read_committed consumers."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry.events import TransactionTimedOut

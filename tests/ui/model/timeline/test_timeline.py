@@ -1,7 +1,5 @@
 """Tests for event descriptions in the timeline."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest
@@ -11,6 +9,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.timeline import rows as timeline_rows
+from tests.support.annotations import written_types
 from tests.support.window import telemetry_samples as samples
 
 
@@ -79,7 +78,7 @@ def test_every_engine_event_has_timeline_text() -> None:
     kinds = [kind for kind in vars(ev).values() if isinstance(kind, type) and issubclass(kind, ev.Event) and kind is not ev.Event]
     assert len(kinds) > 20
     for kind in kinds:
-        fields = {name: values[str(field.type)] for name, field in kind.__dataclass_fields__.items()}
+        fields = {name: values[written] for name, written in written_types(kind).items()}
         model.apply([kind(**fields)], {}, 0, 10.0)  # type: ignore[arg-type]
     assert len({row.kind for row in model.timeline}) >= len(kinds) - 2
     assert all(row.headline for row in model.timeline)

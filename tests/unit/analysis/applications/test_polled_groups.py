@@ -1,7 +1,5 @@
 """Judges simulated groups with a fake clock, at several polling intervals."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from itertools import cycle

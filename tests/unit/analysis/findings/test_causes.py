@@ -1,7 +1,5 @@
 """Tests that findings are attributed to applications, and that each cause is reported once."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from graphlib import TopologicalSorter
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for the life cycle of findings, sampling under bulk load, and the completeness of lookup tables."""
 
-from __future__ import annotations
-
 import pickle
 import re
 from collections.abc import Iterable

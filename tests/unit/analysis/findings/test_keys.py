@@ -1,7 +1,5 @@
 """Tests for the findings about how producers place keys in partitions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Tests for event findings that remain active as long as their cause persists."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

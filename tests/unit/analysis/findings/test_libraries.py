@@ -1,7 +1,5 @@
 """Tests for recognizing client libraries from their requests, and for library-specific advice."""
 
-from __future__ import annotations
-
 import inspect
 
 import pytest

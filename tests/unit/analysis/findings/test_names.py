@@ -1,7 +1,5 @@
 """Tests for detecting misspelled topic names and related client ids."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.typos import looks_mistyped

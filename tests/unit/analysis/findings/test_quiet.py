@@ -1,7 +1,5 @@
 """Tests which of an idle consumer's fetches are decoded and checked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that rejected requests become findings unless a success follows."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

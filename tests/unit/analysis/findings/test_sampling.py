@@ -1,7 +1,5 @@
 """Tests that repeated idle requests share their decoded messages."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.findings.sampling import Sampler, Seen
 from kafkalab.engine.capture.frames import SIZE_BYTES
 from kafkalab.engine.capture.packing import CapturedConnection, pack

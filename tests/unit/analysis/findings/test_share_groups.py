@@ -1,7 +1,5 @@
 """Tests for share group support in findings, the ledger, rules and request capture, on a real broker."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.acknowledgements import AcknowledgeType

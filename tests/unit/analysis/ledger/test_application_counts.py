@@ -1,7 +1,5 @@
 """Tests for ledger counts with shared client ids and rejected records."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry.ledger_reports import BatchFate, GroupOffset, Rejection

@@ -1,7 +1,5 @@
 """Tests for tracking each group's fetch position, as opposed to its committed offset."""
 
-from __future__ import annotations
-
 from kafkalab.engine.telemetry.ledger import LedgerKey
 from tests.unit.analysis.ledger.test_ledger import Brokers
 

@@ -1,7 +1,5 @@
 """Tests for the ledger core, using reports for one partition."""
 
-from __future__ import annotations
-
 import cProfile
 import pickle
 import random

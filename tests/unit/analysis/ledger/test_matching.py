@@ -1,7 +1,5 @@
 """Tests for the matches that the ledger finds between connections and groups."""
 
-from __future__ import annotations
-
 import math
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """Tests for what the ledger concludes from several partitions or connections of one producer."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the finding of exceptions in a program's output."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

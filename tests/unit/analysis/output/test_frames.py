@@ -1,7 +1,5 @@
 """Tests the parsing of frames, and the choice of the application's own."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.output.frames import Frame, dotnet_frame, is_library, java_frame, node_frame, own_location

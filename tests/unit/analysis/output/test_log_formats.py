@@ -1,7 +1,5 @@
 """Tests for splitting log lines into their parts."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime
 

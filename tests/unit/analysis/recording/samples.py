@@ -1,7 +1,5 @@
 """Generates a sample instance of every recordable class from its field types."""
 
-from __future__ import annotations
-
 import io
 import uuid
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests for recording live and simulated clusters."""
 
-from __future__ import annotations
-
 import importlib
 import logging
 import subprocess

@@ -1,7 +1,5 @@
 """Builds captured request rows without running a node."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Mapping
 from typing import Any

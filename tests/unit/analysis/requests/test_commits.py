@@ -1,7 +1,5 @@
 """Tests that *Follow record* and Flow agree on the commit that took effect for a record."""
 
-from __future__ import annotations
-
 import uuid
 from math import inf
 from typing import Any

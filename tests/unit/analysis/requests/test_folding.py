@@ -1,7 +1,5 @@
 """Tests for folding empty fetches into one row."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

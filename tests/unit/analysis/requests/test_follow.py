@@ -1,7 +1,5 @@
 """Tests for finding the requests that belong to a record, a rebalance or a transaction."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests that the request filter, the findings and the summaries attribute a Fetch request to the same group."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

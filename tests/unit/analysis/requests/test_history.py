@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from kafkalab.analysis.requests.history import rows_at
 from tests.support.clients.wire import produce
 from tests.unit.analysis.requests.rows import produced, row_of

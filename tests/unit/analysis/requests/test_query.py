@@ -1,7 +1,5 @@
 """Tests for the request filter language."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for decoding a stored batch into fields and their bytes."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for field trees and row summaries."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Sequence
 from typing import Any

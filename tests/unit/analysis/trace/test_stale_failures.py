@@ -1,7 +1,5 @@
 """Tests for records that carry the headers of a failure which a retry has overcome."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin

@@ -1,7 +1,5 @@
 """Tests for the writers and readers of a traced record, using the brokers' reports for one partition."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the choice of the fields that preview a traced record, from the record's bytes."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

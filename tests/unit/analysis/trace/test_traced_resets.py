@@ -1,7 +1,5 @@
 """Tests that a trace tells an offset reset from a reader's own commit, in a live cluster and in a recording."""
 
-from __future__ import annotations
-
 import pytest
 from syrupy.assertion import SnapshotAssertion
 

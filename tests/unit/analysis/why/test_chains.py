@@ -1,7 +1,5 @@
 """Tests for causal chains, using handwritten events and ledger entries."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Calls one API's handler with an encoded request, and decodes its response."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any

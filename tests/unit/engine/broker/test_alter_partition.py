@@ -1,7 +1,5 @@
 """Tests for AlterPartition and all its errors."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests that compare ApiVersions with an Apache Kafka 4.3.1 broker."""
 
-from __future__ import annotations
-
 import re
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Tests for how the controller tracks reported, failed and recovered log directories."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import Any

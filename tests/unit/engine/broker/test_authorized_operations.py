@@ -1,7 +1,5 @@
 """Tests for the authorized operations returned without an authorizer. The expected values come from Apache Kafka 4.3.1."""
 
-from __future__ import annotations
-
 import uuid
 from functools import partial
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for metrics subscriptions and pushed metrics, using a manual clock."""
 
-from __future__ import annotations
-
 import gzip
 import uuid
 from random import Random

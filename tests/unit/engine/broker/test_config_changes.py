@@ -1,7 +1,5 @@
 """Tests for how a broker validates config changes from clients, forwards them to the controller, and applies them."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests for retries and deadlines of requests to the active controller."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests that a controller registers once, and re-registers after a failure or when another incarnation replaces its registration."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests that DescribeCluster on a controller listener returns the registered controllers (KIP-919)."""
 
-from __future__ import annotations
-
 import uuid
 from types import SimpleNamespace
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Tests for every version of DescribeConfigs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests that DescribeTopicPartitions returns the same pages as Apache Kafka 4.3.1."""
 
-from __future__ import annotations
-
 import uuid
 from types import SimpleNamespace
 from typing import Any

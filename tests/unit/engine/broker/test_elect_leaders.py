@@ -1,7 +1,5 @@
 """Tests for ElectLeaders, covering every per-partition result."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for how the controller handles requests that brokers forward in envelopes."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any, cast
 

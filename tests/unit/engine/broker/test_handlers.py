@@ -1,7 +1,5 @@
 """Tests that each API's handlers are in a module named after the API, and that the module's docstring lists the supported versions."""
 
-from __future__ import annotations
-
 import re
 from importlib import import_module
 from pathlib import Path

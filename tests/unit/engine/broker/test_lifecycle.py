@@ -1,7 +1,5 @@
 """Tests for a broker's cluster membership. The test acts as the controller."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests for a node's log levels in DescribeConfigs and IncrementalAlterConfigs."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator, Mapping
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Tests for Metadata: lookup by topic id, automatic topic creation and response caching."""
 
-from __future__ import annotations
-
 import uuid
 from functools import partial
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for requesting, listing, replacing and cancelling reassignments, and for completing them through ISR changes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for produce request statistics."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace
 from typing import Any

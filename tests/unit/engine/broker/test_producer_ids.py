@@ -1,7 +1,5 @@
 """Tests for allocating producer ids from the controller's blocks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for quota selection, quota sharing between clients, and throttle times."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.broker.quotas import accounts

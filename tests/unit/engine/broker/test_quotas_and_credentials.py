@@ -1,7 +1,5 @@
 """Tests for altering quotas and SCRAM credentials on the controller, and describing them on brokers."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from types import SimpleNamespace

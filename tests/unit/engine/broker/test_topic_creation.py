@@ -1,7 +1,5 @@
 """Tests for automatic topic creation and its error reporting."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests for CreateTopics, DeleteTopics and CreatePartitions."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

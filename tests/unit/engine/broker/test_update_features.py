@@ -1,7 +1,5 @@
 """Tests for changing feature levels with UpdateFeatures (KIP-584, KIP-778, KIP-1022)."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for security APIs on a cluster with security disabled. The expected messages come from Apache Kafka 4.3.1."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

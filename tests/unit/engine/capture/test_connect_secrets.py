@@ -1,7 +1,5 @@
 """Tests that passwords in Connect's topics never appear in captured requests, recordings or exports."""
 
-from __future__ import annotations
-
 import gzip
 import json
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests that truncating a captured message preserves the remaining bytes and their positions."""
 
-from __future__ import annotations
-
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

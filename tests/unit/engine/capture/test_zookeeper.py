@@ -1,7 +1,5 @@
 """Tests that any ZooKeeper client input can be captured and displayed. The server node tests cover real connections."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

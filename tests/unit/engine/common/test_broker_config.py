@@ -1,7 +1,5 @@
 """Tests for node configs: typed access, precedence and error messages."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, parse_key_value, parse_properties

@@ -1,7 +1,5 @@
 """Tests for config definitions, and for parsing and validating values."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import (

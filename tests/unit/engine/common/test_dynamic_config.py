@@ -1,7 +1,5 @@
 """Tests for dynamic broker configs, group configs and metrics subscription configs."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import (

@@ -1,7 +1,5 @@
 """Tests for a node's bound, advertised and local client addresses."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.endpoints import Endpoint, address_text, is_loopback, is_wildcard

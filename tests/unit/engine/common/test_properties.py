@@ -1,7 +1,5 @@
 """Tests for properties files written by editors and older Kafka versions."""
 
-from __future__ import annotations
-
 import codecs
 import tracemalloc
 from pathlib import Path

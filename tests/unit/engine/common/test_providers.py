@@ -1,7 +1,5 @@
 """Tests that config variables are resolved as by Kafka's config providers, and that errors name unresolved variables."""
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 

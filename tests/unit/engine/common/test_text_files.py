@@ -1,7 +1,5 @@
 """Tests that every reader of user-supplied text files returns the same result regardless of how the file was saved."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for topic config validation and effective values."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import (

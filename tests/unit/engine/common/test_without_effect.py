@@ -1,7 +1,5 @@
 """Tests that the lists of no-op settings match the engine's source code."""
 
-from __future__ import annotations
-
 import ast
 from dataclasses import fields
 from functools import cache

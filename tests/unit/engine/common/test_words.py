@@ -1,7 +1,5 @@
 """Tests that text commands and JVM options accept Windows paths as well as POSIX quoting."""
 
-from __future__ import annotations
-
 import shlex
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A controller with a fake Raft client that commits on demand. The test acts as the brokers."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from random import Random

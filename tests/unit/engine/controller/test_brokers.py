@@ -1,7 +1,5 @@
 """Tests for broker registration, heartbeats, fencing and controlled shutdown."""
 
-from __future__ import annotations
-
 import logging
 import uuid
 from typing import Any

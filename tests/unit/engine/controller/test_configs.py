@@ -1,7 +1,5 @@
 """Tests for config changes on the controller."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for the controller's queue, leadership changes and invariants."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from random import Random
 

@@ -1,7 +1,5 @@
 """Tests for eligible leader replicas: fencing, unclean shutdowns and min ISR changes (KIP-966)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

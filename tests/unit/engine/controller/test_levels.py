@@ -1,7 +1,5 @@
 """Tests for the controller at older metadata.version levels (KIP-778)."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

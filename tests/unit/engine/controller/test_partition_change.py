@@ -1,7 +1,5 @@
 """Tests for partition changes: elections, eligible leader replicas and reassignment completion."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection
 from random import Random

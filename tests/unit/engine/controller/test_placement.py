@@ -1,7 +1,5 @@
 """Tests for replica placement."""
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from random import Random

@@ -1,7 +1,5 @@
 """Tests that broker sessions expire on time and only once, and that pausing the controller does not cause them to expire."""
 
-from __future__ import annotations
-
 from kafkalab.engine.controller.sessions import STALL_GRACE_MS, BrokerSessions
 from kafkalab.engine.telemetry.levels import BrokerSessionLevel
 from tests.support.fakes.manual_clock import ManualClock

@@ -1,7 +1,5 @@
 """Simulates the coordinator requests of consumers that use the consumer protocol (KIP-848)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 

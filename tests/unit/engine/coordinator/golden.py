@@ -4,8 +4,6 @@ It contains a classic group and a consumer protocol group. Each group committed 
 its consumer was closed.
 """
 
-from __future__ import annotations
-
 import base64
 
 CONSUMER_OFFSETS_0 = base64.b64decode(

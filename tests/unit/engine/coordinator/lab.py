@@ -1,7 +1,5 @@
 """A broker with only a group coordinator and a share coordinator. Requests and responses are encoded and decoded as on the wire."""
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Tests for the consumer group assignors."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from random import Random

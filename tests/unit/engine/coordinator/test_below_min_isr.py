@@ -1,7 +1,5 @@
 """Tests for a new coordinator whose log extends beyond a stalled high watermark."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
 from kafkalab.engine.coordinator.runtime import STALL_CHECK_MS

@@ -1,7 +1,5 @@
 """Tests for consumer protocol groups (KIP-848) through their APIs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

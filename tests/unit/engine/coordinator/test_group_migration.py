@@ -1,7 +1,5 @@
 """Tests for online migration between the classic and consumer group protocols."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable
 from typing import Any

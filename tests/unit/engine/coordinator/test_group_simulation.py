@@ -1,7 +1,5 @@
 """Randomized tests for groups with slow writes, rejected writes and failovers. Invariants are checked after every step."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests that a group's timeouts wait for a member that is held, and only for as long as it is held."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.holds import HOLD_CHECK_MS, HeldClients, HeldMember
 from tests.unit.engine.coordinator.consumers import Consumer, partitions

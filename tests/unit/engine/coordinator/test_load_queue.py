@@ -1,7 +1,5 @@
 """Tests for loading many logs in time slices."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalab.engine.coordinator.load_queue import LoadQueue

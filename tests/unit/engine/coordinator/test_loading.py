@@ -1,7 +1,5 @@
 """Tests for fast, incremental loading of log records."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

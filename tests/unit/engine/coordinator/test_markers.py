@@ -1,7 +1,5 @@
 """Tests that markers reach every partition of a completed transaction."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace
 from typing import Any

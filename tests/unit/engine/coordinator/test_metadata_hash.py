@@ -1,7 +1,5 @@
 """Tests for the hash of a group's topics. The expected values come from hash4j 0.22.0, which Apache Kafka 4.3 uses."""
 
-from __future__ import annotations
-
 import uuid
 
 from kafkalab.engine.coordinator.group.epochs.metadata_hash import hash_of_topic, hash_of_topics

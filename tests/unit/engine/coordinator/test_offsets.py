@@ -1,7 +1,5 @@
 """Tests for committing, fetching, deleting and expiring offsets."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for mapping groups and transactional ids to partitions."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.coordinator.partitioning import java_hash, partition_of

@@ -1,7 +1,5 @@
 """Tests for classic groups: JoinGroup, SyncGroup, Heartbeat, LeaveGroup and telemetry."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for which commits are reported as offset resets, and for the reason that is reported when a group is removed."""
 
-from __future__ import annotations
-
 from kafkalab.analysis.wording import words_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.resets import SERIES_GAP_MS, SERIES_REPORTED_MAX

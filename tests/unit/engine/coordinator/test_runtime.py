@@ -1,7 +1,5 @@
 """Tests for the coordinator runtime, with a stub coordinator that counts ``__transaction_state`` records per id."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 

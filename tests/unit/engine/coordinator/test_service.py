@@ -1,7 +1,5 @@
 """Tests for finding the coordinator, and for loading, listing and describing groups."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for share groups and the share coordinator through their request handlers."""
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from typing import Any

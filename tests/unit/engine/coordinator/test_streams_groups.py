@@ -1,7 +1,5 @@
 """Tests for streams groups (KIP-1071, KIP-1331) through their request handlers."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import Any
 

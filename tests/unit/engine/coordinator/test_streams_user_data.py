@@ -1,7 +1,5 @@
 """Tests for decoding tasks and subtopologies from classic protocol user data."""
 
-from __future__ import annotations
-
 import struct
 import uuid
 

@@ -1,7 +1,5 @@
 """Tests for the sticky task assignor of streams groups."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for named timers."""
 
-from __future__ import annotations
-
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.timers import TimerTable
 from tests.support.fakes.manual_clock import ManualClock

@@ -1,7 +1,5 @@
 """Tests for the transaction coordinator's responses to producer requests."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from types import SimpleNamespace

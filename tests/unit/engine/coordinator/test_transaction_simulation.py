@@ -1,7 +1,5 @@
 """Randomized tests for transactions with slow writes, failovers and retries. Decided outcomes never change, and epochs only increase."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

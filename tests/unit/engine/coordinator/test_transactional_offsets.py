@@ -1,7 +1,5 @@
 """Tests for transactional offset commits. They stay pending until the transaction marker is written, and are then applied in log order."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for producer fencing and transaction completion."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

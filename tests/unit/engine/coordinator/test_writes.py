@@ -1,7 +1,5 @@
 """Tests that writes are replayed and completed in log order once they are committed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalab.engine.common.errors import Errors

@@ -1,7 +1,5 @@
 """Tests for how a faulty link affects the data sent over it."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for rejecting invalid rules and edits, and for the descriptions of valid ones."""
 
-from __future__ import annotations
-
 import inspect
 import pickle
 from dataclasses import fields

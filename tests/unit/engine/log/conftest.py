@@ -1,7 +1,5 @@
 """Fixtures for a partition in a temporary directory, with a manual clock."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 

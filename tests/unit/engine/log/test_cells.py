@@ -1,7 +1,5 @@
 """Tests for reading the records in an offset range, and for finding the newer record that supersedes a given record."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.log import cells

@@ -1,7 +1,5 @@
 """Tests for opening a log with files truncated at any position, or with flipped bits."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Tests for computing the end offset of a read."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.record.batch import iter_headers

@@ -1,7 +1,5 @@
 """Tests for opening Apache Kafka's log directories after a clean shutdown and after kill -9."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

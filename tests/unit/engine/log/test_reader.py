@@ -1,7 +1,5 @@
 """Tests for the external log reader, including concurrent writes and corrupt files."""
 
-from __future__ import annotations
-
 import struct
 from pathlib import Path
 

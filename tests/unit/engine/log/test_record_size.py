@@ -1,7 +1,5 @@
 """Tests for ``max.decompressed.message.bytes``, the per-record limit in compressed batches."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors

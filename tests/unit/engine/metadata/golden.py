@@ -4,8 +4,6 @@ to a controlled shutdown.
 The node created topics with configs and allocated producer ids. It was also killed and restarted. Eligible leader replicas were enabled.
 """
 
-from __future__ import annotations
-
 import base64
 import zlib
 

@@ -1,7 +1,5 @@
 """Tests for ``bootstrap.checkpoint``, which holds a cluster's initial records."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

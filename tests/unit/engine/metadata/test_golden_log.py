@@ -1,7 +1,5 @@
 """Tests that an Apache Kafka 4.3.1 metadata log can be decoded, re-encoded to the same bytes, and replayed."""
 
-from __future__ import annotations
-
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.loader import Batch, MetadataLoader
 from kafkalab.engine.protocol.metadata_records import decode_record, encode_record

@@ -1,7 +1,5 @@
 """Tests for each record's effect on the metadata image and delta."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for writing metadata images as records, reading them back, and replacing an existing image."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Sequence
 from pathlib import Path

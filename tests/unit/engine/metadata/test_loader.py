@@ -1,7 +1,5 @@
 """Tests for the metadata loader: ordering, transactions and publishers."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that metadata snapshots are written when needed, without delaying other work."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

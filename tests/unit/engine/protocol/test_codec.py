@@ -1,7 +1,5 @@
 """Tests that compare the codec with kio's codec and check how malformed messages are handled."""
 
-from __future__ import annotations
-
 import io
 import struct
 import uuid

@@ -1,7 +1,5 @@
 """Tests that mypy catches a misspelled field name. The message encoders must also catch it when running in tests or in the simulator."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Tests for metadata record encoding: known vectors, round trips and malformed bytes."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import MISSING, fields
 from typing import Any

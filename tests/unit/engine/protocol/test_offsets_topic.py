@@ -1,7 +1,5 @@
 """Tests for the encoding of ``__consumer_offsets`` records."""
 
-from __future__ import annotations
-
 import uuid
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Tests for decoding pushed OTLP metrics."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

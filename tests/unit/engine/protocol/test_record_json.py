@@ -1,7 +1,5 @@
 """Tests for rendering internal topic records as JSON. They compare the result with Kafka's output and also cover malformed input."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

@@ -1,7 +1,5 @@
 """Random faults for a simulated quorum: kills, power failures, network partitions and lost messages."""
 
-from __future__ import annotations
-
 from random import Random
 
 from tests.unit.engine.raft.simulation import World

@@ -1,7 +1,5 @@
 """A quorum with dynamic voters: members join and leave, each with its own disk."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Sets up the state of a single quorum member in isolation from the components that use that state."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import Any
 

@@ -4,8 +4,6 @@ Every message goes through the real codec. The protocol invariants are checked a
 member votes at most once per epoch, and committed batches are identical on all members.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from random import Random

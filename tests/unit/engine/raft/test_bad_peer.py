@@ -1,7 +1,5 @@
 """Tests for invalid responses from a peer. The receiver ignores them or stops with a reason, and the other members continue."""
 
-from __future__ import annotations
-
 import struct
 import uuid
 from collections.abc import Mapping

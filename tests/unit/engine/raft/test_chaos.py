@@ -3,8 +3,6 @@
 ``KAFKALAB_RAFT_SEEDS`` sets the number of seeds. A failure reports its seed.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from typing import Any

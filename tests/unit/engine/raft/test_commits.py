@@ -1,7 +1,5 @@
 """Tests that committed records reach the listener in order, exactly once, and in bounded chunks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for elections and resignations."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for a quorum with on-disk logs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for a member's state transitions: what is persisted, reported and rejected."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.errors import ApiError

@@ -1,7 +1,5 @@
 """Tests for the quorum-state file."""
 
-from __future__ import annotations
-
 import json
 import re
 import uuid

@@ -1,7 +1,5 @@
 """Tests for how quorum members respond to valid and invalid requests."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

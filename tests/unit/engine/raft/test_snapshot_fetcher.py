@@ -1,7 +1,5 @@
 """Tests for fetching snapshots: they are verified incrementally, renamed when complete, and deleted if the fetch is stopped."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the snapshot file format, life cycle and corruption detection."""
 
-from __future__ import annotations
-
 import struct
 from contextlib import closing
 from pathlib import Path

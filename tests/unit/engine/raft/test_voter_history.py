@@ -1,7 +1,5 @@
 """Tests for tracking voter sets by offset, including after truncation and deletion of the log prefix."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

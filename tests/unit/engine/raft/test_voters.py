@@ -1,7 +1,5 @@
 """Tests for adding, removing and updating voters in a running quorum (KIP-853)."""
 
-from __future__ import annotations
-
 import uuid
 from random import Random
 

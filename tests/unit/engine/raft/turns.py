@@ -1,7 +1,5 @@
 """A clock for testing how work is split across event loop iterations. The test triggers each timer explicitly."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 

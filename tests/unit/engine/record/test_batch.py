@@ -1,7 +1,5 @@
 """Tests that record batches match Kafka's bytes, and that invalid batches are rejected."""
 
-from __future__ import annotations
-
 import struct
 
 import pytest

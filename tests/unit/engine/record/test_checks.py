@@ -1,7 +1,5 @@
 """Tests for validating client records, all at once and in chunks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

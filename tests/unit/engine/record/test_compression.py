@@ -1,7 +1,5 @@
 """Tests for compression codecs: compatibility with Java and other libraries, and protection against decompression bombs."""
 
-from __future__ import annotations
-
 import gzip
 import random
 import struct

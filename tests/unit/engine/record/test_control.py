@@ -1,7 +1,5 @@
 """Tests for control records, using vectors derived from Kafka's schemas."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Tests for conversion between record batches and message formats 0 and 1."""
 
-from __future__ import annotations
-
 import pytest
 from kafka.record.legacy_records import LegacyRecordBatchBuilder
 from kafka.record.memory_records import MemoryRecords

@@ -1,7 +1,5 @@
 """Tests for invalid leader responses. The follower keeps fetching other partitions, and resumes the affected one in a new leader epoch."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterator
 from random import Random

@@ -5,8 +5,6 @@ watermarks, a leader's high watermark never decreases within an epoch, and every
 prints a seed that reproduces it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for how a coordinator reads the log of a partition that it leads."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.engine.common.ids import TopicPartition

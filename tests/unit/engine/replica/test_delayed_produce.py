@@ -1,7 +1,5 @@
 """Tests for the completion order of produce results."""
 
-from __future__ import annotations
-
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.replica.delayed_produce import DelayedProduce, ProduceResult, ProduceWaiters
 

@@ -1,7 +1,5 @@
 """Tests that DeleteRecords applies to all live replicas, and that broker configs reach open logs."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.broker.apis import delete_records

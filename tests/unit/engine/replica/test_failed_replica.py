@@ -1,7 +1,5 @@
 """Tests for a replica whose files fail while its log directory stays online."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """Tests for fetch session eviction when the cache is full (KIP-227)."""
 
-from __future__ import annotations
-
 from random import Random
 
 from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse

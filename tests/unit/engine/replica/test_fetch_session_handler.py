@@ -1,7 +1,5 @@
 """Tests for how a follower's requests update its fetch session."""
 
-from __future__ import annotations
-
 import uuid
 
 from kafkalab.engine.replica.fetch_session import INITIAL_EPOCH, NO_SESSION

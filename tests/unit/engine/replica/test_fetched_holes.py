@@ -1,7 +1,5 @@
 """Tests for finding the offsets in a fetch that yield no record for the consumer."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.record.compression import Codec

@@ -1,7 +1,5 @@
 """Tests for a fetcher against leaders with scripted responses."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

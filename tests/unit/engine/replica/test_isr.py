@@ -1,7 +1,5 @@
 """Unit tests for the leader's ISR tracking. test_replication.py tests ISR tracking together with logs and a controller."""
 
-from __future__ import annotations
-
 import uuid
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for a replica's segment telemetry."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from types import SimpleNamespace
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Tests for describing log directories, with a fake log manager."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, cast

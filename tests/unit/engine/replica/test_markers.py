@@ -1,7 +1,5 @@
 """Tests for WriteTxnMarkers on partitions with three replicas."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

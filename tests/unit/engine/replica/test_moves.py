@@ -1,7 +1,5 @@
 """Tests for moving a replica between log directories during appends, truncation and directory failures."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that requests with duplicate partitions or unusual values get the same responses as in Apache Kafka."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for what consumers can read from leaders, followers and new leaders while a transaction is open."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.errors import Errors

@@ -1,7 +1,5 @@
 """Tests for the replica outline that a broker reports."""
 
-from __future__ import annotations
-
 from kafkalab.engine.record.control import end_transaction_batch
 from kafkalab.engine.telemetry.levels import SEGMENTS_INTERVAL_MS
 from kafkalab.engine.telemetry.outlines import TRANSACTIONS_REPORTED_MAX, OutlineKey, OutlineLevel, TransactionRange

@@ -1,7 +1,5 @@
 """Tests for replication quotas (KIP-73)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for read_committed fetches and preferred read replicas (KIP-98, KIP-392)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

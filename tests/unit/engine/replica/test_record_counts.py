@@ -1,7 +1,5 @@
 """Tests for counting the offsets removed by compaction."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for the log messages about rejected batches."""
 
-from __future__ import annotations
-
 import logging
 
 import pytest

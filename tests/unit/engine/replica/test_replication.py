@@ -1,7 +1,5 @@
 """Tests for replication: what is acknowledged, what is visible, and what survives a failover."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

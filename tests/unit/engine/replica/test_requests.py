@@ -1,7 +1,5 @@
 """Tests for every version of Produce, Fetch, ListOffsets and OffsetForLeaderEpoch from clients."""
 
-from __future__ import annotations
-
 import struct
 import uuid
 from typing import Any

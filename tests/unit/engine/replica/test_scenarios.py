@@ -3,8 +3,6 @@
 R-numbers refer to the project's list of scenarios. The tests use real logs and the real codec, with the simplified controller in ``World``.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for which broker operations wait for a slow disk."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 

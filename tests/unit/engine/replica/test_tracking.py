@@ -1,7 +1,5 @@
 """Tests for follower fetch sessions in which most partitions are idle."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for producing transactional batches."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.errors import Errors

@@ -1,7 +1,5 @@
 """Tests for rolling, cleaning and reading a replica on request."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.record.batch import Record, build_batch, iter_records

@@ -4,8 +4,6 @@ Broker and client requests go through the codec, which exercises field names and
 decides ISR changes like Kafka's, but immediately and without a quorum. Its metadata reaches each broker after a short delay.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Mapping
 from pathlib import Path

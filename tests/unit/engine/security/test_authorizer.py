@@ -1,7 +1,5 @@
 """Tests for the authorizer's decisions and the size limits of its audit log."""
 
-from __future__ import annotations
-
 import logging
 import uuid
 

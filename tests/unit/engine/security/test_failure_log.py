@@ -1,7 +1,5 @@
 """Tests that all failures are counted, but only a few are logged."""
 
-from __future__ import annotations
-
 import logging
 
 import pytest

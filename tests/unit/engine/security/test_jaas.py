@@ -1,7 +1,5 @@
 """Tests for JAAS configuration in settings and in files."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import ConfigError

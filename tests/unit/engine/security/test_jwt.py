@@ -1,7 +1,5 @@
 """Tests for the two JWT validators."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

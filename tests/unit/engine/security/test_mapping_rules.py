@@ -1,7 +1,5 @@
 """Tests for mapping a certificate subject to a user."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import ConfigError

@@ -1,7 +1,5 @@
 """Tests for the client and server sides of the SASL mechanisms, and the resulting principal."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 
 import pytest

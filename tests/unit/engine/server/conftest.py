@@ -1,7 +1,5 @@
 """Fixtures for a listener that serves a few APIs on a free local port."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable, Iterator, Mapping
 from contextlib import asynccontextmanager

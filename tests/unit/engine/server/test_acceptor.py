@@ -1,7 +1,5 @@
 """Tests that a connection waits for a free file descriptor instead of being closed."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 

@@ -1,7 +1,5 @@
 """Tests that busy nodes share a core only while they handle many small requests or syncs."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Tests for resolving a listener's host to bind addresses."""
 
-from __future__ import annotations
-
 import socket
 
 import pytest

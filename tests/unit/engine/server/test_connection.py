@@ -1,7 +1,5 @@
 """Tests for how a connection handles valid and invalid input."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import socket

@@ -1,7 +1,5 @@
 """Tests for a node's traffic telemetry."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

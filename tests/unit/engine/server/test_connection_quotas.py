@@ -1,7 +1,5 @@
 """Tests for accepting, delaying and rejecting connections according to Kafka's connection quotas."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Iterator, Mapping

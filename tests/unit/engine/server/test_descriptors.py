@@ -1,7 +1,5 @@
 """Tests that the open file limit is raised as far as the system allows, and never lowered."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Tests for the threads that keep disk I/O off a node's event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 

@@ -1,7 +1,5 @@
 """Tests for formatting, adding, removing and moving dynamic voters, with real sockets and files (KIP-853)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for the relay's header, and for the entrance that reads it."""
 
-from __future__ import annotations
-
 from ipaddress import ip_address
 from unittest.mock import Mock
 

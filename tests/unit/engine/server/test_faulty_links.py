@@ -1,7 +1,5 @@
 """Tests for cut, delayed, slow and lossy links over real sockets, on each event loop implementation."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

@@ -1,7 +1,5 @@
 """Tests that a node stops if it needs a feature level that KafkaLab does not support."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage

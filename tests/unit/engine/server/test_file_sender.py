@@ -1,7 +1,5 @@
 """Tests for responses served from files: ordering, backpressure, deadlines and concurrent file changes."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

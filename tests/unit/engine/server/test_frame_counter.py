@@ -1,7 +1,5 @@
 """Tests for counting frames in a stream that is split at any byte."""
 
-from __future__ import annotations
-
 from kafkalab.engine.server.frame_counter import FrameCounter
 
 

@@ -1,7 +1,5 @@
 """Tests that when several small Produce requests arrive together, their responses are sent in a single write."""
 
-from __future__ import annotations
-
 import struct
 from typing import Any
 from unittest.mock import Mock

@@ -1,7 +1,5 @@
 """Tests for a node's identity settings in DescribeConfigs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

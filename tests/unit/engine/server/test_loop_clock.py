@@ -1,7 +1,5 @@
 """Tests for deadlines that share a single event loop timer."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from typing import Any

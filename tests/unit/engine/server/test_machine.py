@@ -1,7 +1,5 @@
 """Tests for a node's file system queries."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.engine.common.topic_names import LENGTH_MAX

@@ -1,7 +1,5 @@
 """Tests that memory freed by threads is returned to the OS."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """Tests that a node with an unrecoverable metadata log stops and tells the user what to do. Other nodes must not be affected."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

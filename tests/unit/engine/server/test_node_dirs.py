@@ -1,7 +1,5 @@
 """Tests for a node's initial directory setup and its disk thread."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """Tests for a node's graceful shutdown, a kill during shutdown, and pausing."""
 
-from __future__ import annotations
-
 import logging
 import socket
 import threading

@@ -1,7 +1,5 @@
 """Tests for inter-node requests: responses, faults and deadlines."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests for a controller disk failure, with real sockets and files. The controller stops without responding, and the others continue."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.errors import Errors

@@ -1,7 +1,5 @@
 """Tests for controllers with the wrong cluster id or a duplicate node id, with real sockets and files."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests for determining how much data a client's OS received before it reset the connection."""
 
-from __future__ import annotations
-
 import select
 import socket
 import sys

@@ -1,7 +1,5 @@
 """Tests that slow disks never block a node's event loop."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

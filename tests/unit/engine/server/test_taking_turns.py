@@ -1,7 +1,5 @@
 """Tests that brokers in one process yield to each other while opening and closing logs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest.mock import MagicMock
 

@@ -1,7 +1,5 @@
 """Fixtures for testing share partition leaders. They reuse the brokers from the replica tests and add a minimal share coordinator."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Tests for dead-lettering records that are rejected or reach the delivery limit."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for deliveries, locks and acknowledgements through ShareFetch and ShareAcknowledge."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Tests for share session epochs, closing and limits."""
 
-from __future__ import annotations
-
 import uuid
 from types import SimpleNamespace
 from typing import TYPE_CHECKING

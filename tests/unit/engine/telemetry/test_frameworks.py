@@ -1,7 +1,5 @@
 """Tests for recognizing the topics and clients that Kafka Streams and Connect generate."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry.frameworks import SINK_PREFIX, SOURCE_PREFIX, connector_of, is_repartition_topic, is_streams_topic

@@ -1,7 +1,5 @@
 """Tests for what hub readers see when two nodes send conflicting reports."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for application labels, and for finding applications by the names that users give."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.telemetry.identity import application_labels, applications_named, exact_name, is_named, may_be_named

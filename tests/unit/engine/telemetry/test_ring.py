@@ -1,7 +1,5 @@
 """Tests for the ring buffer's size limit, and for how readers detect that the limit was reached."""
 
-from __future__ import annotations
-
 import threading
 import tracemalloc
 from typing import Any

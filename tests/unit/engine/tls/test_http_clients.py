@@ -2,8 +2,6 @@
 loopback interface.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import ssl

@@ -1,7 +1,5 @@
 """Tests that all key store formats load, and that errors are explained without revealing secrets."""
 
-from __future__ import annotations
-
 import ssl
 from contextlib import suppress
 from pathlib import Path

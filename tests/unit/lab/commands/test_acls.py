@@ -1,7 +1,5 @@
 """Tests for the lab's ACL commands, and for ACL persistence across restarts."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

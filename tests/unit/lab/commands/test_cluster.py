@@ -1,7 +1,5 @@
 """Tests that each command is defined once and is available in every interface."""
 
-from __future__ import annotations
-
 import pytest
 
 import kafkalab

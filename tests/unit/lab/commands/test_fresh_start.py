@@ -1,7 +1,5 @@
 """Tests for the command that deletes all records and offsets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """Tests for rolling, cleaning and reading individual replicas of a running cluster, wherever its nodes run."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Tests for the partition, replica and group commands on a real cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

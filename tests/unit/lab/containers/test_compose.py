@@ -1,7 +1,5 @@
 """Tests for planning a cluster from Compose files, without starting it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from random import Random

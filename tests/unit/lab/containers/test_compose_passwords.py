@@ -1,7 +1,5 @@
 """Tests that awkward passwords arrive as they would in a container."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

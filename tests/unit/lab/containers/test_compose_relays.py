@@ -1,7 +1,5 @@
 """Tests for planning the relays of a Compose project, and for the entrances of a running cluster."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import socket

@@ -1,7 +1,5 @@
 """Tests for the keys, users and ACLs of Compose clusters."""
 
-from __future__ import annotations
-
 import logging
 import os
 import re

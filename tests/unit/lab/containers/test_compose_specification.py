@@ -1,7 +1,5 @@
 """Tests that projects are read as Docker Compose reads them."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Tests for the real relay between real clients and a cluster, in imitations of Docker's networks."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for starting a cluster with fewer brokers than its data directory contains."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

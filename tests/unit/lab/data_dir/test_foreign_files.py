@@ -1,7 +1,5 @@
 """Tests that user files in a data directory are never deleted, changed or renamed, even if they are named like a node's files."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

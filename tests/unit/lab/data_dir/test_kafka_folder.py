@@ -1,7 +1,5 @@
 """Tests that Apache Kafka's log directories are either opened correctly or rejected with an explanation."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for the file that remembers a cluster's applications and graph."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for the sample traffic state stored in a cluster's data directory."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

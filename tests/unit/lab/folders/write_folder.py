@@ -8,8 +8,6 @@ The script uses only the first release's API, so that it runs with every version
 ``zookeeper``.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for locating Java, and for locating and downloading jars."""
 
-from __future__ import annotations
-
 import socket
 from pathlib import Path
 

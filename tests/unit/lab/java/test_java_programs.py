@@ -1,7 +1,5 @@
 """Tests for Connect workers and WordCount applications started by a lab or by the CLI tools. The tests use a fake Java installation."""
 
-from __future__ import annotations
-
 import json
 import signal
 import socket

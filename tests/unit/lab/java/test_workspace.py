@@ -1,7 +1,5 @@
 """Tests for platform-specific behavior. Python stands in for the JVM, so these tests also run on Windows."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

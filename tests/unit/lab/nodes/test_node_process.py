@@ -1,7 +1,5 @@
 """Tests for nodes in separate processes, with real signals."""
 
-from __future__ import annotations
-
 import io
 import os
 import select

@@ -1,7 +1,5 @@
 """Tests that the nodes' process detects CPU starvation."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

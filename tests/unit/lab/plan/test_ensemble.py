@@ -1,7 +1,5 @@
 """Tests for planning a ZooKeeper-mode cluster: nodes, ports, settings, and which directories it opens."""
 
-from __future__ import annotations
-
 import json
 import socket
 from dataclasses import replace

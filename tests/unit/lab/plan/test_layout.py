@@ -1,7 +1,5 @@
 """Tests for planned nodes and ports, and how ``cluster.json`` stores them."""
 
-from __future__ import annotations
-
 import json
 import socket
 from collections.abc import Mapping

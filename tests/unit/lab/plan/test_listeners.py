@@ -1,7 +1,5 @@
 """Tests for Kafka's listener settings and the equivalent options, for brokers on one machine."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import ConfigError

@@ -1,7 +1,5 @@
 """Tests for settings from files, the command line and the lab itself."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for opting out of App Nap, with a stand-in for the library that calls macOS."""
 
-from __future__ import annotations
-
 import logging
 import sys
 from unittest.mock import Mock

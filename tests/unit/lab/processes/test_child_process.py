@@ -1,7 +1,5 @@
 """Tests for the channel to a child process: calls, responses, errors, and the exit of either side."""
 
-from __future__ import annotations
-
 import io
 import signal
 import sys

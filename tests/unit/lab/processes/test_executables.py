@@ -1,7 +1,5 @@
 """Tests that Windows runs a tool's wrapper, and not the shell script of the same name. The search itself works on any system."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

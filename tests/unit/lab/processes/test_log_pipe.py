@@ -1,7 +1,5 @@
 """Tests for logging to a pipe that is not being read."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """Tests that find this installation's commands."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

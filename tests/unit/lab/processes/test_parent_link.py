@@ -1,7 +1,5 @@
 """Tests for the telemetry that a child process sends to a resting parent."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 from typing import Any, Final

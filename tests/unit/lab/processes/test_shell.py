@@ -1,7 +1,5 @@
 """Tests that a Procfile's command means the same in sh and in cmd.exe."""
 
-from __future__ import annotations
-
 import json
 import os
 import sys

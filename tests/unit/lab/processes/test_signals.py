@@ -1,7 +1,5 @@
 """Tests that signals are handled no matter which thread receives them, even while the main thread is sleeping."""
 
-from __future__ import annotations
-
 import queue
 import signal
 import threading

@@ -1,7 +1,5 @@
 """Tests for the .env next to a Procfile."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.config import ConfigError

@@ -1,7 +1,5 @@
 """Tests for reading a Procfile, and for the environment of its services."""
 
-from __future__ import annotations
-
 import codecs
 import os
 

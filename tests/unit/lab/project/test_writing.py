@@ -1,7 +1,5 @@
 """Tests for turning the app's saved commands into a Procfile."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.analysis.remembered import RememberedRun

@@ -1,7 +1,5 @@
 """Tests that every query is forwarded, has a JSON schema, and returns results that match it."""
 
-from __future__ import annotations
-
 import inspect
 import io
 import json

@@ -1,7 +1,5 @@
 """Tests for the cluster's side of runs."""
 
-from __future__ import annotations
-
 import threading
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests the reading of source lines."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

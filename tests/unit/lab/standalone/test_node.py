@@ -1,7 +1,5 @@
 """Tests for configuring a node from ``server.properties``."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

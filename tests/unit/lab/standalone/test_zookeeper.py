@@ -1,7 +1,5 @@
 """Tests for building ZooKeeper server and ZooKeeper-mode broker specs from properties files."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

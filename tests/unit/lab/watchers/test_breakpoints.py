@@ -1,7 +1,5 @@
 """Tests for waiting at breakpoints, with a real process."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,8 +1,5 @@
 """Tests that every event is logged with the same wording as in the timeline."""
 
-from __future__ import annotations
-
-import dataclasses
 import importlib
 import io
 import logging
@@ -34,6 +31,7 @@ from kafkalab.lab.watchers import event_log
 from kafkalab.lab.watchers.event_log import PARTITION_LINES_MAX, EventLog
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.cluster import ClusterModel
+from tests.support.annotations import written_types
 from tests.support.fakes.logged_events import log_event
 from tests.support.waiting import wait_for
 
@@ -74,7 +72,7 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "tuple[tuple[str, str], ...]": ((text, text),),
         "tuple[tuple[str, int], ...]": ((text, 1),),
     }
-    return kind(**{field.name: values.get(str(field.type), text) for field in dataclasses.fields(kind)} | given)
+    return kind(**{name: values.get(written, text) for name, written in written_types(kind).items()} | given)
 
 
 @pytest.mark.parametrize(("count", "words"), [(1, " 1 record removed"), (2, " 2 records removed")])

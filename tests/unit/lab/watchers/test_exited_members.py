@@ -1,7 +1,5 @@
 """Tests for removing group members whose process has exited."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

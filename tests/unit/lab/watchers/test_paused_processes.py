@@ -1,7 +1,5 @@
 """Tests for deciding which processes are paused, and what the brokers hold for them."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.common.holds import HeldClients

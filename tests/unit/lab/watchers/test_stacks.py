@@ -1,7 +1,5 @@
 """Sampling stalled processes."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

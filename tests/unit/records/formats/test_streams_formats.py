@@ -1,7 +1,5 @@
 """Tests for the formats of Kafka Streams' keys and buffers, with bytes that Streams 4.4 wrote."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for comparing the keys of two topics on a real cluster."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for reading state stores from changelogs in a real cluster."""
 
-from __future__ import annotations
-
 import itertools
 import struct
 from datetime import UTC

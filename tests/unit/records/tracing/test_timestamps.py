@@ -1,7 +1,5 @@
 """Reads the timestamps at many positions from a fake client."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from types import SimpleNamespace as Entry
 from typing import Any, cast

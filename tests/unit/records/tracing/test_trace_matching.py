@@ -1,7 +1,5 @@
 """Tests that a trace finds whole values in every format, and that its prefilters never hide a match."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from pathlib import Path

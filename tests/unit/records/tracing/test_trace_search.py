@@ -1,7 +1,5 @@
 """Tests for traces on a running cluster."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for the partitioners of records without a key."""
 
-from __future__ import annotations
-
 from kafkalab.records.writing.partitioners import STICKY_BYTES, Sticky
 
 

@@ -1,7 +1,5 @@
 """The hook in real Python processes."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

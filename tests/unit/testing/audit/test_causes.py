@@ -1,7 +1,5 @@
 """Tests for how an audit report explains missing records, and for what it leaves out."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

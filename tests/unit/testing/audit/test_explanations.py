@@ -1,7 +1,5 @@
 """Tests for what an audit report says besides the verdict."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

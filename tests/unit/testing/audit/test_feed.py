@@ -1,7 +1,5 @@
 """Tests for how ``--feed`` reads its file."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import os

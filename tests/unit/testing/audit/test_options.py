@@ -1,7 +1,5 @@
 """Tests for valid and invalid ``kafkalab audit`` options."""
 
-from __future__ import annotations
-
 import json
 import logging
 import os

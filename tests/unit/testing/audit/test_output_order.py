@@ -1,7 +1,5 @@
 """Tests for how the audit relates an application's commits to its output."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from unittest.mock import patch
 

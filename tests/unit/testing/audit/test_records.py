@@ -1,7 +1,5 @@
 """Tests for how the audit matches and compares records, and the resulting verdicts."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections import Counter

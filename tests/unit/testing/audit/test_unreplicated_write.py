@@ -1,7 +1,5 @@
 """Tests for the applications to which the fault ``unreplicated-write`` applies."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for audit verdicts and how they are reported."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from xml.etree import ElementTree

@@ -1,7 +1,5 @@
 """Tests for the consumer that the user operates step by step, against a real broker."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Tests that the demo producer detects when its topic disappears in the middle of a large burst."""
 
-from __future__ import annotations
-
 from unittest.mock import MagicMock
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests for built-in clients in separate processes, against a real broker."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Callable, Iterator

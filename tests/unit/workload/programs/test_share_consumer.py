@@ -1,7 +1,5 @@
 """Tests for the built-in share consumer on real brokers."""
 
-from __future__ import annotations
-
 from contextlib import closing
 
 import pytest

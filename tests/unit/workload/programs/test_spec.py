@@ -1,7 +1,5 @@
 """Tests that validation of built-in client settings agrees with librdkafka."""
 
-from __future__ import annotations
-
 import pytest
 from confluent_kafka import Consumer, Producer
 

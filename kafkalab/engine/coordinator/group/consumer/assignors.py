@@ -8,8 +8,6 @@ so records with the same key in those topics reach the same member.
 As in Kafka 4.3, neither assignor is rack-aware. A rack change still triggers a new assignment.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -6,8 +6,6 @@ generation id. The SyncGroup response contains the assignment. When a member mus
 response tells it to rejoin.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING

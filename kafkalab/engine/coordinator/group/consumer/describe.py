@@ -1,7 +1,5 @@
 """Builds a consumer group's entry in a ConsumerGroupDescribe response."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING, Any, Final

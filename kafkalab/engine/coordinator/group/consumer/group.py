@@ -5,8 +5,6 @@ record (see :mod:`~kafkalab.engine.coordinator.group.epochs.change`). The group 
 to undo changes, and to generate tombstones when the group is deleted.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from typing import Final

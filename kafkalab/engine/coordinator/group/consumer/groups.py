@@ -7,8 +7,6 @@ A heartbeat is handled in three steps. The records from all steps are written to
 3. The member is reconciled towards its target assignment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property

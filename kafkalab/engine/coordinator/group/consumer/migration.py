@@ -5,8 +5,6 @@ leaves. Members that use the classic protocol can stay in an upgraded group (see
 :mod:`~kafkalab.engine.coordinator.group.consumer.classic_members`).
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig

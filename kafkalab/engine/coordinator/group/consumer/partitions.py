@@ -1,7 +1,5 @@
 """Partition sets keyed by topic id, for target and current assignments."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType

@@ -7,8 +7,6 @@ These rules ensure that no partition has two owners:
 * The member can consume the partitions that it already has while it waits for other members to release the rest.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace

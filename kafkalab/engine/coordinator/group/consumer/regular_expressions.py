@@ -3,8 +3,6 @@
 Topic names are matched in short time slices, so that a client cannot block the node's event loop by sending a slow regular expression.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Callable, Iterable

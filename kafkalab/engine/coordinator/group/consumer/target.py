@@ -1,7 +1,5 @@
 """Computes a group's target assignment."""
 
-from __future__ import annotations
-
 import uuid
 
 from kafkalab.engine.coordinator.group.consumer.assignors import ASSIGNORS, Subscriber

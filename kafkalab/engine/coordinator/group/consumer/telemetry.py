@@ -1,7 +1,5 @@
 """Consumer group telemetry for the UI."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors

@@ -1,7 +1,5 @@
 """Heartbeat validation that every broker runs, whether or not it is the group's coordinator."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Collects the records that make up a change to a group, so that they can be appended or undone together."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, Generic
 

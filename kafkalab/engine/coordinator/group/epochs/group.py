@@ -2,8 +2,6 @@
 requests.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from enum import StrEnum
 from typing import Any, ClassVar, Final, Generic, TypeVar

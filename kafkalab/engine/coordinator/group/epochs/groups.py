@@ -4,8 +4,6 @@ Changes are applied in memory before they are committed, so a request can see un
 delayed until those changes are committed. This applies even to a heartbeat that changes nothing.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """A member of a consumer group or of a streams group."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from typing import Final, TypeVar

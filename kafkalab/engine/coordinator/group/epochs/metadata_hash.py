@@ -5,8 +5,6 @@ That includes Apache Kafka coordinators, so this module uses the algorithm from 
 serialized as in hash4j.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Mapping
 from typing import Final

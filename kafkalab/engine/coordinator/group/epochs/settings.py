@@ -1,7 +1,5 @@
 """Resolves group configs. A group-level override takes precedence over the broker config."""
 
-from __future__ import annotations
-
 from enum import Enum
 
 from kafkalab.engine.common.config import BrokerConfig

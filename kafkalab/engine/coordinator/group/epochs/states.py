@@ -1,7 +1,5 @@
 """Consumer group states and member states, with the same names and stored values as in Kafka."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import IntEnum, StrEnum
 from types import MappingProxyType

@@ -1,7 +1,5 @@
 """Telemetry shared by consumer groups, share groups and streams groups."""
 
-from __future__ import annotations
-
 import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Mapping

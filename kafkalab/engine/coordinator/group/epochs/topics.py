@@ -1,7 +1,5 @@
 """The cluster's topic metadata, as used by consumer groups."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.coordinator.group.epochs.metadata_hash import hash_of_topic, hash_of_topics

@@ -2,8 +2,6 @@
 partition, so members may share partitions.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The state of a share group, derived from its records. Partitions are not owned exclusively, so there is no revocation."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass, field, replace
 from typing import Final, Literal

@@ -4,8 +4,6 @@ A partition is assigned only after its share state is initialized. Each initiali
 log before the share coordinator is called. After a failover, these records tell the new group coordinator which share state may exist.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Reports the state of share group members to the UI."""
 
-from __future__ import annotations
-
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry, Places
 from kafkalab.engine.coordinator.group.share.assignor import ASSIGNOR
 from kafkalab.engine.coordinator.group.share.group import ShareGroup, ShareMember

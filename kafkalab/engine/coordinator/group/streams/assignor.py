@@ -6,8 +6,6 @@ owner. If a task has to move, the assignor prefers a member that already has the
 A process is never assigned two copies of the same task, because its threads share one state directory.
 """
 
-from __future__ import annotations
-
 import heapq
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping

@@ -1,7 +1,5 @@
 """Builds StreamsGroupDescribe responses, and the structures they share with heartbeat responses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 

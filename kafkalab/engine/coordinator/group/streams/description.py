@@ -2,8 +2,6 @@
 Streams application, and is used only for display.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Final, Literal
 

@@ -2,8 +2,6 @@
 kept only in memory.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

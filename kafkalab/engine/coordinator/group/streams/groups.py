@@ -5,8 +5,6 @@
 3. The member is reconciled towards its target assignment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """A streams group member, which is one stream thread. This module also reconciles the member's tasks with the target assignment."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, Protocol

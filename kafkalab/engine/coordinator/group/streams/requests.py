@@ -2,8 +2,6 @@
 is not the group's coordinator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Final
 

@@ -1,7 +1,5 @@
 """Streams group states, using Kafka's state names."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import StrEnum
 from types import MappingProxyType

@@ -1,7 +1,5 @@
 """Streams group telemetry for the UI."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalab.engine.common.config.group_config import TASK_ASSIGNOR

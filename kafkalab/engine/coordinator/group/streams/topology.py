@@ -1,7 +1,5 @@
 """Uses the cluster's topic metadata to determine how many tasks a topology has and which internal topics it needs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from enum import IntEnum

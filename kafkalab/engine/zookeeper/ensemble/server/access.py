@@ -3,8 +3,6 @@
 Child znodes do not inherit ACLs. Authenticated identities belong to a connection rather than to its session.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 

@@ -4,8 +4,6 @@ Requests are processed in the order in which the client sent them. Consecutive w
 this server has applied the preceding writes. While it waits, later requests are blocked too.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import Final, Protocol

@@ -3,8 +3,6 @@
 Every server reports its clients and watches. The leader also reports sessions and changed znodes.
 """
 
-from __future__ import annotations
-
 from itertools import islice
 from typing import Final
 

@@ -6,8 +6,6 @@ zxid. Reads are served from the local tree. Only the leader expires sessions, ba
 not part of a quorum does not serve clients.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Callable
 from typing import Final

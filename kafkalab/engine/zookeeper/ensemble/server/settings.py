@@ -1,7 +1,5 @@
 """The supported ``zoo.cfg`` configs, with ZooKeeper's names and defaults. As in ZooKeeper, unknown keys are ignored."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final

@@ -1,7 +1,5 @@
 """State shared by the components of one server."""
 
-from __future__ import annotations
-
 from collections.abc import Sized
 from dataclasses import dataclass, field
 from typing import Protocol

@@ -3,8 +3,6 @@
 Sessions and transactions are stored on disk, so changing their encoding requires a new version of the data directory format.
 """
 
-from __future__ import annotations
-
 import struct
 from enum import IntEnum
 from typing import Final, NamedTuple

@@ -5,8 +5,6 @@ The result of a write depends only on the tree, the request and its :class:`Writ
 Validation checks run in the same order as in ZooKeeper 3.8, so that a request with several problems gets the same error.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field

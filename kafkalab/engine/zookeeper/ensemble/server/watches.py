@@ -3,8 +3,6 @@
 A watch fires only once. It is stored on the server that the client is connected to, and is removed when that connection closes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, Protocol
 

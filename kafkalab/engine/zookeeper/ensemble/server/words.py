@@ -3,8 +3,6 @@
 A client sends the command instead of a handshake. The server responds with plain text and closes the connection.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -5,8 +5,6 @@ The election only has to find a good candidate quickly, because the epoch handli
 follows any peer that claims to be the leader. Apache ZooKeeper would first confirm the claim with the other servers.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from kafkalab.engine.zookeeper.ensemble.zab.interface import ZabState

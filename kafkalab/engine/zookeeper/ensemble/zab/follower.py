@@ -5,8 +5,6 @@ A follower must persist the leader's transaction history before it enters the ne
 win a later election with an incomplete history. It could also lose an election while holding the only copy of a committed transaction.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from typing import Any, Final
 

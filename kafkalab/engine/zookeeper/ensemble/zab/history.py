@@ -6,8 +6,6 @@ Only committed transactions are applied to the state machine, even after a resta
 changes, and truncating the log never requires undoing a transaction.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import deque

@@ -1,7 +1,5 @@
 """The interfaces that connect ZAB to the replicated state machine and to the network transport."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum

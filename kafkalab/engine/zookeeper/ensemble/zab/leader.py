@@ -8,8 +8,6 @@
 - **Broadcast.** The leader proposes transactions, and commits each transaction once a majority has persisted it.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import dataclass

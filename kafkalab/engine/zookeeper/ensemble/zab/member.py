@@ -1,7 +1,5 @@
 """State shared by the election, follower and leader roles: the server's history, its connections and the role change callbacks."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Input is dispatched to the object for the server's current role (looking, follow
 reports each switch.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any

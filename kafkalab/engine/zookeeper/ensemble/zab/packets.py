@@ -3,8 +3,6 @@
 The packet names match Apache ZooKeeper's, but the encoding is specific to KafkaLab, so Apache ZooKeeper servers cannot join the ensemble.
 """
 
-from __future__ import annotations
-
 import struct
 from enum import IntEnum
 from typing import Final, NamedTuple

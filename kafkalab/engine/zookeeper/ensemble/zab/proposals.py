@@ -1,7 +1,5 @@
 """Serializes transactions with a checksum. The same encoding is used in the log, in snapshot files and in packets from the leader."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable
 from typing import Final, NamedTuple

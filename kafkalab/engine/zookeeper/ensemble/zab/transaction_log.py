@@ -7,8 +7,6 @@ Only one group of proposals is written and synced at a time, so a torn write can
 arrive during a write form the next group.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The actions that add and remove rules, and the *Inject fault…* menus."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Final

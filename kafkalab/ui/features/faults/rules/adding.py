@@ -1,7 +1,5 @@
 """Shared code for adding a fault injection rule from any menu or dialog."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final, Protocol, cast
 
 from kafkalab.engine.telemetry.rules import Rule

@@ -1,7 +1,5 @@
 """The *Inject fault…* menu for an application, client or group, which lists the applicable preset faults. Each fault fires once."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple

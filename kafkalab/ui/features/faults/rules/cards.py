@@ -2,8 +2,6 @@
 above the request list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import ClassVar, Final

@@ -1,7 +1,5 @@
 """Names an application's clients by what they do, because a generated client id means nothing to the user."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from kafkalab.engine.telemetry.rules import Rule

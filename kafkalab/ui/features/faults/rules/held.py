@@ -1,7 +1,5 @@
 """Lists the requests that were paused by fault injection rules, and lets the user edit the selected request."""
 
-from __future__ import annotations
-
 from functools import partial
 from itertools import pairwise
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """Adds context menu entries for a captured request. Each entry injects a fault into the next similar request."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any, Final
 

@@ -1,7 +1,5 @@
 """The indicator that appears on every page while fault injection rules are active or requests are paused."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from kafkalab.ui.features.faults.rules.adding import FAULTS

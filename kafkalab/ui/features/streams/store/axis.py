@@ -1,7 +1,5 @@
 """An event-time axis that cuts out long empty stretches, so that one record with a wrong date does not hide the rest. Does not use Qt."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Explains one record that came too late for its window."""
 
-from __future__ import annotations
-
 from PySide6.QtWidgets import QFrame, QPushButton
 
 from kafkalab.records.streams.results import LateRecord

@@ -1,7 +1,5 @@
 """Places a store's windows and late records in a row for each key. Does not use Qt."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import pairwise
 from statistics import median_low

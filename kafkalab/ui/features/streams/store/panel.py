@@ -1,7 +1,5 @@
 """The panel below the topology, which follows the selected step's store."""
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from typing import Final

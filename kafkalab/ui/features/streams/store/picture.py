@@ -1,7 +1,5 @@
 """Draws a store's windows on an event-time axis. The keys and the axis stay in view while the windows scroll."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from PySide6.QtCore import QPointF, QRectF, QSizeF, Qt, Signal

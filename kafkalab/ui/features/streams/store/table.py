@@ -1,7 +1,5 @@
 """A store's entries as a table."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalab.records.streams.results import StoreEntry

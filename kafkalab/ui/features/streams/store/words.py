@@ -1,7 +1,5 @@
 """The labels that a store's picture and table share."""
 
-from __future__ import annotations
-
 from kafkalab.records.streams.results import StoreEntry, StorePartition
 from kafkalab.records.streams.wording import event_time
 from kafkalab.ui.language import tr

@@ -1,7 +1,5 @@
 """Tests for compaction: retained records, batch rewriting, scheduling and interruptions."""
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import sys

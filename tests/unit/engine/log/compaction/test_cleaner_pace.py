@@ -2,8 +2,6 @@
 limit.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.log.compaction.cleaner_pace import BUSY_SHARE, SLICE_BYTES_MAX, SLICE_MS, SLICE_MS_MAX, CleanerPace

@@ -1,7 +1,5 @@
 """Tests for the cleaner's eligibility check, and for on-demand compaction, which bypasses only the dirty ratio."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from random import Random
 

@@ -1,7 +1,5 @@
 """Tests for distinguishing disk failures from single-file and transient errors."""
 
-from __future__ import annotations
-
 import errno
 
 import pytest

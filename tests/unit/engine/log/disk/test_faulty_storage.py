@@ -1,7 +1,5 @@
 """Tests for simulated disk faults and power failures: what survives in a log, and which errors are reported."""
 
-from __future__ import annotations
-
 import errno
 import uuid
 from collections.abc import Callable

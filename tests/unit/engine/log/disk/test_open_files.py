@@ -1,7 +1,5 @@
 """Tests for file descriptor exhaustion: data files are closed to free descriptors, and nothing is lost."""
 
-from __future__ import annotations
-
 import errno
 import os
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Tests that a file region sends the data that the file contained at the time of the request."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sys

@@ -1,7 +1,5 @@
 """Tests for ``preallocate``. Disk space is reserved for the active segment, but the file size includes only the records written so far."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sys

@@ -1,7 +1,5 @@
 """Tests for recognizing the directory names of replicas, future replicas and deleted partitions."""
 
-from __future__ import annotations
-
 import uuid
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """Tests for the exact contents of checkpoints, properties, the lock file, indexes and settings."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests for the clean shutdown marker as written by KafkaLab and by current and older Kafka versions."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.log.files.clean_shutdown import NO_BROKER_EPOCH, marker_content, parse_broker_epoch

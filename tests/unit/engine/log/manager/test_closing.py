@@ -1,7 +1,5 @@
 """Tests for cleanly closing a broker's logs on a slow disk."""
 
-from __future__ import annotations
-
 import logging
 import uuid
 from pathlib import Path

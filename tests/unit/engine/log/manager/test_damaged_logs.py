@@ -2,8 +2,6 @@
 the only data that is not backed up.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 import uuid

@@ -1,7 +1,5 @@
 """Tests for multiple log directories: the failure of one directory, and copies between directories."""
 
-from __future__ import annotations
-
 import errno
 import sys
 import uuid

@@ -1,7 +1,5 @@
 """Tests for looking up log directories by their configured paths."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

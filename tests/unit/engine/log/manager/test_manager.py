@@ -1,7 +1,5 @@
 """Tests for a broker's logs across restarts."""
 
-from __future__ import annotations
-
 import re
 import uuid
 from pathlib import Path

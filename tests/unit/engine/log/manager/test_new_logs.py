@@ -1,7 +1,5 @@
 """Tests for creating logs on a slow disk: which appends must wait, and how many syncs are needed."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for the log loading progress that a broker reports during startup."""
 
-from __future__ import annotations
-
 import threading
 import uuid
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests for a replica's log: appending, reading, searching, truncating and reopening."""
 
-from __future__ import annotations
-
 import struct
 import tracemalloc
 import uuid

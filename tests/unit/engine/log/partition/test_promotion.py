@@ -1,7 +1,5 @@
 """Tests that a future replica keeps working after its directory has been renamed."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import Path
 

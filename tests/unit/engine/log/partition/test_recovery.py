@@ -1,7 +1,5 @@
 """Tests for opening a log after a kill, a power failure, or external changes to its files."""
 
-from __future__ import annotations
-
 import shutil
 import struct
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Tests for retention: which segments are deleted, the order of the rules, and what happens to the files."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for rolling segments by size, by age and with jitter."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from kafkalab.engine.common.ids import TopicPartition

@@ -1,7 +1,5 @@
 """Tests that the timers of many logs each fire once, at staggered times."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from kafkalab.engine.log.partition.spread_timer import SpreadTimer

@@ -1,7 +1,5 @@
 """Tests that synced data survives a power failure."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sys

@@ -1,7 +1,5 @@
 """Tests for how a leader validates writes from transactional producers and transaction coordinators."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

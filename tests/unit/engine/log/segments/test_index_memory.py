@@ -1,7 +1,5 @@
 """Tests that the indexes of inactive segments stay in memory only while they are being searched."""
 
-from __future__ import annotations
-
 from array import array
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Tests for the aborted transaction index and the last stable offset."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests for recognizing a debugger from the way in which a process was started."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalab.engine.server.applications.debuggers import DebugSetup, debug_setup

@@ -1,7 +1,5 @@
 """Tests for looking up a connection's process, and for identifying the connection when no usable process is found."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

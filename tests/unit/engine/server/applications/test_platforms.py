@@ -1,7 +1,5 @@
 """Tests each platform's process lookup on any system, with data in the form that the platform returns."""
 
-from __future__ import annotations
-
 import ctypes
 import socket
 import struct

@@ -1,7 +1,5 @@
 """Tests for deriving application names from command lines and client ids."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest.mock import Mock
 from zipfile import ZipFile

@@ -1,7 +1,5 @@
 """Tests for the record of the processes that have connected with a start id."""
 
-from __future__ import annotations
-
 from kafkalab.engine.server.applications.run_clients import RunClients
 
 

@@ -1,7 +1,5 @@
 """Tests for a ZooKeeper server on real sockets: invalid input, link faults and request capture."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import replace

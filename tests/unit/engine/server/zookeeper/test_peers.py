@@ -1,7 +1,5 @@
 """Tests for connections between ZooKeeper servers, on real sockets."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import suppress

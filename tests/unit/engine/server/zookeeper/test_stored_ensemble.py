@@ -1,7 +1,5 @@
 """Tests that a server's data directory loads completely in every storage format."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Minimal brokers that use an in-memory ensemble. They only register themselves and take part in controller elections."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from random import Random

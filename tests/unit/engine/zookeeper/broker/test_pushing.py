@@ -1,7 +1,5 @@
 """Tests for the metadata pusher and the brokers' receivers. Requests go through the codec and can be lost, held or repeated."""
 
-from __future__ import annotations
-
 import uuid
 from collections import deque
 from collections.abc import Callable, Collection, Mapping

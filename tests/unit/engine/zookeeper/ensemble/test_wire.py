@@ -1,7 +1,5 @@
 """Tests for ZooKeeper messages. tests/conformance/zookeeper verifies the encoding against kazoo and Apache ZooKeeper."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 import pytest

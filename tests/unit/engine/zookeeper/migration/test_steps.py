@@ -1,7 +1,5 @@
 """Tests that migration steps run in the correct order, starting from every state that a cluster can be in after a kill."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from kafkalab.engine.common.metadata_mode import MetadataMode

@@ -1,7 +1,5 @@
 """Tests that the znode writer and reader agree with each other and with Kafka's formats."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests for the server's client-facing behavior. tests/conformance/zookeeper compares its responses with Apache ZooKeeper."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

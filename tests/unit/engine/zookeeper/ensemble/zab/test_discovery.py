@@ -1,7 +1,5 @@
 """Tests for discovery and synchronization rules that random schedules rarely reach. The test acts as the peer."""
 
-from __future__ import annotations
-
 from kafkalab.engine.zookeeper.ensemble.zab.interface import ZabState
 from kafkalab.engine.zookeeper.ensemble.zab.packets import IS_NEW_PROMISE, PacketKind, QuorumPacket, decode_packet
 from kafkalab.engine.zookeeper.ensemble.zab.proposals import Proposal, encode_proposals

@@ -1,7 +1,5 @@
 """Tests for loading a server's files when they are torn, corrupt, purged, written by other software, or in the original format."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

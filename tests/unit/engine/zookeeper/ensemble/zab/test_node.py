@@ -1,7 +1,5 @@
 """Tests for ensembles of real ZAB cores on virtual time."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import replace
 
