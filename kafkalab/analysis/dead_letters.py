@@ -312,7 +312,7 @@ def _json_members(headers: Iterable[Header]) -> Iterator[Header]:
         if content and content.startswith(b"{") and len(content) <= JSON_HEADER_BYTES_MAX:
             try:
                 members = json.loads(content)
-            except (ValueError, RecursionError):
+            except ValueError, RecursionError:
                 continue
             yield from ((name, text.encode(errors="replace")) for name, text in members.items() if isinstance(text, str))
 

@@ -56,5 +56,5 @@ class SavedRules(QObject):
 def _parse_rule(item: Any) -> Rule | None:
     try:
         return checked(Rule(**item))
-    except (InvalidRule, TypeError):
+    except InvalidRule, TypeError:
         return None

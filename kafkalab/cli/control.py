@@ -94,7 +94,7 @@ def _is_env_command(args: list[str]) -> bool:
 def _is_stdout_piped() -> bool:
     try:
         mode = os.fstat(sys.stdout.fileno()).st_mode
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     return stat.S_ISFIFO(mode) or stat.S_ISSOCK(mode)
 

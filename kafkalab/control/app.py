@@ -104,7 +104,7 @@ class _Handlers:
         threads = self._threads.get(operation.name, self._threads[operation.kind])
         try:
             return await threads.run(partial(self._execute, operation, arguments, as_text=as_text))
-        except (HostError, HTTPException):
+        except HostError, HTTPException:
             raise
         except ClientError as e:
             raise as_host_error(e) from e

@@ -178,6 +178,6 @@ class ControlClient:
             message = str(body["message"])
             may_have_written = bool(body.get("may_have_written"))
             return ControlError(message, response.status, str(body.get("kafka_error", "")), may_have_written=may_have_written)
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             message = translatable("{url} returned HTTP status {status}.").format(url=self.url, status=response.status)
             return ControlError(message, response.status)

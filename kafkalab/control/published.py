@@ -32,6 +32,6 @@ def published_lab_at(bootstrap_servers: str) -> RunningLab | None:
             if wanted & normalized_addresses(servers):
                 identity = {name: info[name] for name in ("name", "cluster_id", "version", "api_version")}
                 return RunningLab(source=PUBLISHED, pid=0, started_ms=0, bootstrap_servers=servers, url=url, token=token, **identity)
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         pass  # The response is not from a KafkaLab control API.
     return None

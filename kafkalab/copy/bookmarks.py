@@ -63,7 +63,7 @@ def stored_format(text: str) -> int:
     """Return the format version of the copy progress stored in ``text``, or 0 if the text contains something else."""
     try:
         version = json.loads(text)["format"]
-    except (ValueError, TypeError, KeyError, RecursionError):
+    except ValueError, TypeError, KeyError, RecursionError:
         return 0
     return version if isinstance(version, int) else 0
 
@@ -79,7 +79,7 @@ def parse_bookmark(text: str) -> Bookmark | None:
     try:
         bookmark = Bookmark(**fields["bookmark"], restore=fields.get("restore"))
         has_valid_configs = bookmark.restore is None or all(isinstance(value, str | None) for value in bookmark.restore.values())
-    except (TypeError, KeyError, AttributeError):
+    except TypeError, KeyError, AttributeError:
         return None
     return bookmark if has_valid_configs and all(isinstance(value, int) for value in bookmark[1:-1]) else None
 

@@ -137,7 +137,7 @@ def _appears_to_use_schemas(client: CopyClient, partition: TopicPartition, offse
         records = list(islice(_records(batches), SAMPLE_RECORDS))
     except Cancelled:
         raise
-    except (ClientError, OutOfRange):
+    except ClientError, OutOfRange:
         return False  # Unreadable records are reported later, when the records are copied.
     for part in PARTS:
         present = [record for record in records if getattr(record, part) is not None]

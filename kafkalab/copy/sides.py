@@ -66,7 +66,7 @@ def at(side: str, subject: object = None) -> Iterator[None]:
     """Add a prefix to client error messages. The prefix names the cluster (source or target) and the affected topic, partition or group."""
     try:
         yield
-    except (Cancelled, CopyError):
+    except Cancelled, CopyError:
         raise
     except ClientError as error:
         raise CopyError(joined((side, subject, error), ": ")) from error

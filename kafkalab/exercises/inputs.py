@@ -71,6 +71,6 @@ def parse_object(value: bytes | None) -> dict[str, Any] | None:
     """Return the JSON object in a record's value, or None if it is anything else."""
     try:
         parsed = json.loads(value or b"")
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return parsed if isinstance(parsed, dict) else None

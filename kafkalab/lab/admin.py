@@ -68,7 +68,7 @@ class AdminClient:
             client.ends_at = time.monotonic() + timeout_s
             try:
                 yield client
-            except (BrokerError, VoterError):
+            except BrokerError, VoterError:
                 raise
             except ClientError as e:
                 if not isinstance(e, TimedOut) or e.__cause__ is None:

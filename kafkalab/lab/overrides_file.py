@@ -34,7 +34,7 @@ def read_overrides(path: Path) -> Sequence[Override] | None:
     """Read the file. Return None if it is missing, unreadable or in an unknown format."""
     try:
         return msgspec.json.decode(path.read_bytes(), type=_Contents).configs
-    except (OSError, ValueError, RecursionError, msgspec.DecodeError):
+    except OSError, ValueError, RecursionError, msgspec.DecodeError:
         return None
 
 

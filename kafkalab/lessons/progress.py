@@ -64,9 +64,9 @@ class LessonProgress:
         try:
             content = self._path.read_bytes()
             stored = json.loads(content.decode(encoding_of(content))) if content else {"format": FORMAT, "done": []}
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return {"format": FORMAT}
-        except (OSError, ValueError, RecursionError):
+        except OSError, ValueError, RecursionError:
             stored = {}
         done = stored.get("done") if isinstance(stored, dict) and stored.get("format") == FORMAT else None
         if isinstance(done, list) and all(isinstance(key, str) for key in done):

@@ -124,7 +124,7 @@ def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int
         raise JsonError(text, text.find(str(error), position), reason) from None
     except RecursionError:
         raise JsonError(text, position, translatable("the JSON is nested too deeply")) from None
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         raise JsonError(text, position, translatable("a number has too many digits")) from None
     return data, _skip_whitespace(text, end)
 
@@ -150,7 +150,7 @@ def write_json(data: Any, *, compact: bool = False, indent: int | None = None) -
     if indent is None:
         try:
             return (_COMPACT if compact else _SPACED)(data)
-        except (TypeError, RecursionError):
+        except TypeError, RecursionError:
             pass  # The C encoder is faster, but does not support Decimal.
     return "".join(json_pieces(data, compact=compact, indent=indent))
 

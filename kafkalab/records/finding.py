@@ -182,7 +182,7 @@ class MatchReader:
             self._check_filter(typo, ranges, has_matches=has_matches)
         except FilterError as error:
             reasons.append(error.args[0])
-        except (ClientError, FormatError):
+        except ClientError, FormatError:
             # The result is complete, and only the check has failed.
             if self._is_strict:
                 raise

@@ -45,7 +45,7 @@ def parse_time(text: str, now_ms: int, zone: tzinfo | None = None) -> int:
     """
     try:
         found_ms = _time_ms(normalized(text), now_ms, zone)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         found_ms = None
     if found_ms is None:
         message = translatable("“{text}” is not a valid time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
@@ -58,7 +58,7 @@ def format_time(timestamp_ms: int, zone: tzinfo | None = None) -> str:
     """Format a timestamp as "2026-03-01 13:50:07.120", or as a number if it is out of range."""
     try:
         moment = (_START + timedelta(milliseconds=timestamp_ms)).astimezone(zone)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return str(timestamp_ms)
     return moment.replace(tzinfo=None).isoformat(" ", "milliseconds")
 

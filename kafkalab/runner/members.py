@@ -144,7 +144,7 @@ def is_alive(process: psutil.Process) -> bool:
     try:
         # On Linux, a process looks like a zombie as soon as its main thread has ended.
         return process.is_running() and (process.status() != psutil.STATUS_ZOMBIE or process.num_threads() > 1)
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return False
 
 

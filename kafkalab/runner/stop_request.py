@@ -46,7 +46,7 @@ if sys.platform == "win32":
             sender = subprocess.run(
                 command, input=b"", capture_output=True, timeout=SENDER_WAIT_S, creationflags=subprocess.CREATE_NO_WINDOW, check=False
             )
-        except (OSError, subprocess.TimeoutExpired):
+        except OSError, subprocess.TimeoutExpired:
             return set()
         return set(map(int, sender.stdout.split()))
 

@@ -132,5 +132,5 @@ def _values(option: Option, given: Mapping[str, str]) -> Sequence[str]:
         try:
             call.properties["default.api.timeout.ms"] = str(LOOK_UP_TIMEOUT_MS)
             return list(call.client.metadata().topics) if kind == "TOPIC" else [listing.group_id for listing in list_groups(call.client)]
-        except (ToolError, ClientError):
+        except ToolError, ClientError:
             return ()

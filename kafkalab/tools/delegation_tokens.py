@@ -121,7 +121,7 @@ def _print_token(
 def _date(timestamp_ms: int) -> str:
     try:
         return time.strftime("%Y-%m-%dT%H:%M", time.localtime(timestamp_ms // 1000))
-    except (OSError, OverflowError, ValueError):
+    except OSError, OverflowError, ValueError:
         return str(timestamp_ms)
 
 

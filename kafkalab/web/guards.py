@@ -101,6 +101,6 @@ async def read_body(request: Request) -> bytes:
                 body += chunk
                 if len(body) > BODY_BYTES_MAX:
                     raise HTTPException(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, f"The request body exceeds {BODY_BYTES_MAX:,} bytes.")
-    except (TimeoutError, ClientDisconnect):
+    except TimeoutError, ClientDisconnect:
         raise HTTPException(HTTPStatus.REQUEST_TIMEOUT, f"The request body did not arrive within {BODY_TIMEOUT_S:g} s.") from None
     return bytes(body)

@@ -118,7 +118,7 @@ class Browser:
 def _connect(process: subprocess.Popen[bytes], folder: Path) -> Browser:
     try:
         return Browser(process, folder)
-    except (EOFError, BrokenPipeError):
+    except EOFError, BrokenPipeError:
         pytest.skip("Chromium did not start. Some containers do not allow its sandbox.")
 
 

@@ -129,7 +129,7 @@ def _shape(record: Record) -> _Shape:
         parsed = json.loads(value.decode())
     except UnicodeDecodeError:
         return _Shape(record, "binary")
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         # Protobuf and Avro values often happen to be valid UTF-8. Unlike text, they contain control characters, so check for those.
         return _Shape(record, "text" if "".join(value.decode().split()).isprintable() else "binary")
     return _Shape(record, "json", {name: _JSON_TYPES[type(item)] for name, item in parsed.items()} if isinstance(parsed, dict) else None)

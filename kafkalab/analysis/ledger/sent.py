@@ -111,6 +111,6 @@ class Sent:
                 records = list(records_of(batch, 0, header))
                 self.prints = [(hash(record[2:]), record.timestamp) for record in records]
                 self.has_keyless = any(record.key is None for record in records)
-            except (ApiError, struct.error):
+            except ApiError, struct.error:
                 self.prints = []  # The broker rejected this batch as malformed, so it has no records to fingerprint.
             self.attempt = self.attempt._replace(batch=b"")

@@ -93,7 +93,7 @@ def local_clock(time: str) -> str:
             return f"{datetime.fromtimestamp(seconds, UTC).astimezone():%H:%M:%S}"
         if (moment := datetime.fromisoformat(time)).tzinfo is not None:
             return f"{moment.astimezone():%H:%M:%S}"
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         pass
     clock = _CLOCK.search(time)
     return clock[0] if clock else ""
@@ -158,7 +158,7 @@ def _json_object(text: str) -> dict[str, Any]:
     for candidate in (text,) if text.rstrip().endswith("}") else (f'{cut}…"}}', f'{cut}…"}}}}'):
         try:
             return dict(json.loads(candidate, strict=False))
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             continue
     return {}
 

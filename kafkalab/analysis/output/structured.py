@@ -65,7 +65,7 @@ def exception_in_entry(text: str) -> PrintedException | None:
     if start >= 0 and any(hint in text for hint in _HINTS):
         try:
             return _exception_in_json(json.loads(text[start:], strict=False), lead=text[:start])
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             pass
     # Formats such as logfmt also escape the line breaks of a stack trace.
     field = _STACK_FIELD.search(text) if "\\n" in text and not text.startswith("{") else None

@@ -82,7 +82,7 @@ def parse_source(source: bytes) -> ast.Module | None:
     warnings.filterwarnings("ignore", module=_SOURCE_NAME)
     try:
         return ast.parse(source, _SOURCE_NAME)
-    except (SyntaxError, ValueError, RecursionError, MemoryError, SystemError):
+    except SyntaxError, ValueError, RecursionError, MemoryError, SystemError:
         return None
 
 

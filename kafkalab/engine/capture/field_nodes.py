@@ -58,5 +58,5 @@ def local_time(value_ms: int) -> str:
             if value_ms > 0
             else ""
         )
-    except (OverflowError, OSError, ValueError):
+    except OverflowError, OSError, ValueError:
         return ""

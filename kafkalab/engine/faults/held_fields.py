@@ -114,7 +114,7 @@ def _record_fields(part: dict[str, Any], path: str) -> Iterator[tuple[HeldField,
         batch = up_convert(sent, ConversionBudget())
         ((_, header),) = iter_headers(batch)
         records = list(records_of(batch, 0, header))
-    except (ApiError, ValueError):
+    except ApiError, ValueError:
         return  # The batch is malformed. The broker will reject it when the held request is released.
 
     def change(at: int, name: str, text: FieldValue) -> None:

@@ -106,7 +106,7 @@ def decode_quorum_state(text: str, source: str = QUORUM_STATE_FILE) -> ElectionS
     if fields["data_version"] == 1 and voted_id != _NONE:
         try:
             directory_id = uuid_from_text(fields.get("votedDirectoryId", uuid_to_text(ZERO_UUID)))
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             raise QuorumStateError(f"{source} has votedDirectoryId = {fields.get('votedDirectoryId')!r}, which is not a valid id") from None
     return ElectionState(
         epoch,

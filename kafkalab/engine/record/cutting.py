@@ -18,7 +18,7 @@ def cut_batch(batch: bytes, start_offset: int, end_offset: int) -> bytes:
     try:
         validate(batch, 0, header)
         kept = _encoded_records(batch, header, range(start_offset, end_offset))
-    except (ApiError, IndexError):
+    except ApiError, IndexError:
         return batch
     if not kept:
         return b""

@@ -130,7 +130,7 @@ class RecordCounts:
                     self._batches_left -= 1
                     if self._batches_left <= 0:
                         break
-            except (OSError, ApiError):
+            except OSError, ApiError:
                 # Do not report the error here. The next fetch or compaction will hit the same error and report it.
                 count.has_failed = True
         return count.position + HEADER_BYTES > segment.size

@@ -57,5 +57,5 @@ def moment(seconds: float) -> str:
     """Format a Unix timestamp for a message."""
     try:
         return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M:%S} UTC"
-    except (OverflowError, OSError, ValueError):
+    except OverflowError, OSError, ValueError:
         return f"{seconds:.0f} seconds after 1970"

@@ -46,7 +46,7 @@ class Principal:
             kind, rest = _read_compact(data[len(_VERSION) :])
             name, rest = _read_compact(rest)
             return cls(kind, name, bool(rest[0]))
-        except (IndexError, UnicodeDecodeError):
+        except IndexError, UnicodeDecodeError:
             raise DecodeError("the principal is truncated or is not valid UTF-8") from None
 
 

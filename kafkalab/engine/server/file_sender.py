@@ -145,7 +145,7 @@ class FileSender:
                 left -= sent
                 if left <= 0 and queue:
                     return False
-        except (BlockingIOError, InterruptedError):
+        except BlockingIOError, InterruptedError:
             return False
         return True
 

@@ -180,7 +180,7 @@ class Formatter:
                 if not storage.exists(file):
                     continue
                 found[path] = MetaProperties.read(file, storage)
-            except (StorageError, OSError):
+            except StorageError, OSError:
                 tell(f"I/O error trying to read log directory {path}. Ignoring...")
                 broken.add(path)
         ids: dict[uuid.UUID, Path] = {}

@@ -511,7 +511,7 @@ class LedgerAccount:
                     holes = draft.internal_hole_finder.find(log, start, end, aborted or ())
                 elif aborted or start < (log.first_dirty_offset or 0):
                     holes = draft.hole_finder.find(log, start, end, aborted or ())
-            except (ApiError, OSError):
+            except ApiError, OSError:
                 continue  # Ignore the error here. The next read will hit the same error and report it.
             self._fetches.append(
                 (self._stats.bytes_out, self._connection.last_active_ms, partition, partition.leader_epoch, start, end, holes)

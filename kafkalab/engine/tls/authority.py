@@ -67,7 +67,7 @@ class Authority:
         certificate = entry.chain[0]
         try:
             certificate.verify_directly_issued_by(self.certificate)
-        except (ValueError, TypeError, InvalidSignature):
+        except ValueError, TypeError, InvalidSignature:
             return False
         names = [
             name

@@ -75,5 +75,5 @@ def _retry_after_s(header: str, default_s: float) -> float:
         return float(header)
     try:
         return max(0.0, parsedate_to_datetime(header).timestamp() - time.time())
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return default_s

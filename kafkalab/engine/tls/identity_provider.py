@@ -90,7 +90,7 @@ def fetch_token(settings: Mapping[str, str], options: Mapping[str, str]) -> str 
     answer = read_url(TOKEN_URL, url, options, form=form, authorization=f"Basic {b64encode(':'.join(credentials).encode()).decode()}")
     try:
         return str(json.loads(answer)["access_token"])
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         raise ConfigError(
             TOKEN_URL, None, f"{TOKEN_URL}: the response has no access_token. Check that the URL is the token endpoint."
         ) from None

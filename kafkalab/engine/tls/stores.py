@@ -171,7 +171,7 @@ class _Store:
             # all of these.
             with warnings.catch_warnings(action="ignore", category=UserWarning):
                 yield
-        except (ValueError, x509.InvalidVersion):
+        except ValueError, x509.InvalidVersion:
             if _DSA_KEY in self._data:
                 raise self.error(DSA_ADVICE) from None
             raise self.error(f"the {self._type} content is damaged or truncated. Export it again") from None
@@ -230,7 +230,7 @@ class _Store:
                 return load_pem_private_key(block, None)
             try:
                 return load_pem_private_key(block, (password or "").encode())
-            except (ValueError, TypeError):
+            except ValueError, TypeError:
                 raise self._password_error(_KEY_PASSWORD, password) from None
 
     def _pem_blocks(self, kind: str) -> Iterator[bytes]:

@@ -40,7 +40,7 @@ def marked_certificates(data: bytes, password: str) -> set[bytes] | None:
             for kind, value, *attributes in bags
             if kind == _CERTIFICATE_BAG and any(elements(attribute)[0] in _MARKS for some in attributes for attribute in elements(some))
         }
-    except (ValueError, LookupError):
+    except ValueError, LookupError:
         return None
 
 

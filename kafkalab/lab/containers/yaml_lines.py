@@ -78,7 +78,7 @@ def _unquoted(quoted: str) -> str:
 
     try:
         return _escaped(yaml.load(quoted, yaml.BaseLoader))
-    except (yaml.YAMLError, ValueError, OverflowError):
+    except yaml.YAMLError, ValueError, OverflowError:
         return _folded(quoted[1:-1]).replace("\n", r"\n")  # It has escapes that only a .env file allows, such as \$.
 
 

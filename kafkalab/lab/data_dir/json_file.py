@@ -25,7 +25,7 @@ def read_json_file(path: Path, kind: type[T], version: int, size_max_bytes: int)
     try:
         with path.open("rb") as file:
             data = json.loads(file.read(size_max_bytes))
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     except OSError as error:
         raise UnusableFile(translatable("Cannot read {path}: {reason}").format(path=path, reason=error.strerror)) from error

@@ -27,7 +27,7 @@ def read_registry_state(folder: Path) -> RegistryState | None:
     """Read the saved state. Return None if the file is missing, unreadable or in an unknown format."""
     try:
         data = json.loads((folder / FILE_NAME).read_bytes())
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return None
     match data:
         case {"version": version, "enabled": bool(enabled), "port": int() | None as port}:

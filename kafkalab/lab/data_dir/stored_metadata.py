@@ -108,5 +108,5 @@ def _static_voters(directory: Path) -> frozenset[int]:
     try:
         state = json.loads((directory / QUORUM_STATE_FILE).read_bytes())
         return frozenset(int(voter["voterId"]) for voter in state.get("currentVoters", ()))
-    except (OSError, ValueError, TypeError, KeyError, AttributeError):
+    except OSError, ValueError, TypeError, KeyError, AttributeError:
         return frozenset()

@@ -36,7 +36,7 @@ def read_traffic_state(folder: Path) -> TrafficState | None:
     """Read the demo traffic state. Return None if the file is missing, unreadable or in an unknown format."""
     try:
         data = json.loads((folder / FILE_NAME).read_bytes())
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return None
     match data:
         case {"version": version, "enabled": bool() | None as enabled, "topic_id": str(topic_id), "group_id": str(group_id)}:

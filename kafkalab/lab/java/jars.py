@@ -126,7 +126,7 @@ def _jars_in_kafka_home(kind: JavaKind, kafka_home: str | None) -> list[Path]:
         return _jars_in(Path(named), kind)
     try:
         return _jars_in(Path(os.fsdecode((cache_folder() / _NAMED_FOLDER).read_bytes())), kind)
-    except (OSError, ValueError, HostError):
+    except OSError, ValueError, HostError:
         return []
 
 

@@ -147,7 +147,7 @@ class WorkerRest:
     def _ask(self, method: str, path: str, shape: type[T], body: object = None) -> T:
         try:
             return msgspec.json.decode(self._exchange(method, path, body), type=shape)
-        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
             raise WorkerError(
                 translatable("The server at {url} does not appear to be a Kafka Connect worker.").format(url=self.url)
             ) from None
@@ -177,7 +177,7 @@ class WorkerRest:
                     status, content = response.status, self._content(response)
             except TruncatedResponse as error:
                 raise WorkerError(error.explain(self.url)) from None
-            except (OSError, http.client.HTTPException):
+            except OSError, http.client.HTTPException:
                 raise WorkerError(translatable("{url} did not respond. Check the worker's log.").format(url=self.url)) from None
         if not 200 <= status < 300:
             raise self._refusal(status, content)
@@ -201,5 +201,5 @@ class WorkerRest:
             )
         try:
             return WorkerRefusal(str(json.loads(content)["message"])[:2_000], status)
-        except (ValueError, KeyError, TypeError, RecursionError):
+        except ValueError, KeyError, TypeError, RecursionError:
             return WorkerRefusal(translatable("{url} returned HTTP status {status}.").format(url=self.url, status=status), status)

@@ -84,7 +84,7 @@ def short_run_output(command: Sequence[str]) -> bytes | None:
             )
             output.seek(0)
             return None if status else output.read()
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return None
 
 

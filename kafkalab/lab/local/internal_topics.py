@@ -23,7 +23,7 @@ def request_internal_topics(supervisor: NodeSupervisor, deadline: float, *, has_
     topics = [topic for topic in REPLICATION_FACTOR_CONFIGS if has_share_groups or topic != SHARE_GROUP_STATE_TOPIC]
     try:
         requested: list[str] = runners[0].visit(partial(_request, topics, len(runners)), max(1.0, seconds_left(deadline)))
-    except (TimeoutError, CancelledError, ChildEnded):
+    except TimeoutError, CancelledError, ChildEnded:
         # The broker was paused or killed in the meantime.
         return []
     return requested

@@ -119,7 +119,7 @@ def with_source(exception: PrintedException, complete: Callable[[CodeLocation], 
 def _resolved(path: str) -> Path | None:
     try:
         return Path(os.path.realpath(path))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 
@@ -189,7 +189,7 @@ def _read(file: Path) -> str | None:
         with open(file, "rb", opener=_open_without_waiting) as stream:
             is_regular = stat.S_ISREG(os.fstat(stream.fileno()).st_mode)
             content = stream.read(FILE_BYTES_MAX + 1) if is_regular else None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     if content is None or len(content) > FILE_BYTES_MAX:
         return None
@@ -210,7 +210,7 @@ def _decode(content: bytes, suffix: str) -> str:
         if suffix in _PYTHON:
             encoding, _ = tokenize.detect_encoding(io.BytesIO(content).readline)
         return content.decode(encoding)
-    except (SyntaxError, ValueError, LookupError):
+    except SyntaxError, ValueError, LookupError:
         return content.removeprefix(codecs.BOM_UTF8).decode("latin-1")
 
 

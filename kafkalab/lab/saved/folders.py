@@ -80,7 +80,7 @@ def with_stored_layout(options: ClusterOptions, folder: Path, given: Collection[
     """
     try:
         stored = fitted(options, folder) if (folder / FILE_NAME).is_file() else None
-    except (HostError, OSError):
+    except HostError, OSError:
         stored = None  # The start reports this error.
     if stored is None or ("zookeeper" in given and options.zookeeper and stored.combined):
         return options

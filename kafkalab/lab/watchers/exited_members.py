@@ -115,7 +115,7 @@ class ExitedMembers:
         asked_s = time.monotonic()
         try:
             answer: _Answer = runner.visit(partial(_remove_on_node, group_id, member.member_id, member.instance), ANSWER_WAIT_S)
-        except (TimeoutError, CancelledError, ChildEnded):
+        except TimeoutError, CancelledError, ChildEnded:
             # The coordinator was paused or killed in the meantime.
             return False
         if answer.is_connected and asked_s - self._outlived_s.setdefault(member.instance, time.monotonic()) >= INHERITED_AFTER_S:

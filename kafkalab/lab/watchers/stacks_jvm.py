@@ -63,7 +63,7 @@ def find_jvm(process: psutil.Process) -> Jvm | None:
             return None
         directory = process.cwd()
         options = _options_of(process, directory)
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return None
     if _FORBIDS_ATTACH.search(options):
         return None
@@ -160,7 +160,7 @@ def _dump_virtual_threads(jvm: Jvm, closing: threading.Event) -> str:
             # jcmd joins its arguments, and the JVM splits them at spaces again.
             _run_jcmd(jvm, closing, "Thread.dump_to_file", f'"{file}"')
             return file.read_text(encoding="utf-8", errors="replace") if file.stat().st_size <= DUMP_BYTES_MAX else ""
-    except (OSError, JcmdFailed):
+    except OSError, JcmdFailed:
         return ""
 
 

@@ -67,5 +67,5 @@ def _resolve(facts: Facts, topic: str, content: bytes, reader_schema: str) -> ob
     entry = registry_at(address).request("GET", f"/schemas/ids/{frame.schema}")
     try:
         return DatumReader(parse(entry["schema"]), parse(reader_schema)).read(BinaryDecoder(io.BytesIO(frame.payload(content))))
-    except (AvroException, TypeError):
+    except AvroException, TypeError:
         return _UNREADABLE

@@ -100,7 +100,7 @@ def headers_of(data: Any, text: Format = TEXT) -> Headers:
         return tuple(_header(entry, text) for entry in data)
     except FormatError:
         raise
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise FormatError(translatable("Write the headers as JSON, like {example}.").format(example='{"trace": "a1"}')) from None
 
 

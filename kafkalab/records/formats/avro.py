@@ -68,7 +68,7 @@ class AvroSchema(Schema):
         except RecursionError:
             message = translatable("The data does not match the schema {name}, or is nested too deeply.")
             raise FormatError(message.format(name=brief(self._type.name))) from None
-        except (IndexError, ApiError):
+        except IndexError, ApiError:
             pass  # Do not report a byte position, because the actual mismatch may be well before the point where decoding failed.
         raise FormatError(translatable("The data does not match the schema {name}.").format(name=brief(self._type.name)))
 

@@ -61,7 +61,7 @@ def decode(content: bytes) -> Decoded:
         raise FormatError(translatable("The data does not start with the Avro container header (Obj followed by byte 1)."))
     try:
         source, count, payload = _unpacked(_Cursor(content[len(CONTAINER_MAGIC) :]))
-    except (LookupError, ApiError, UnicodeDecodeError):
+    except LookupError, ApiError, UnicodeDecodeError:
         raise FormatError(translatable("The Avro container is corrupt or truncated.")) from None
     schema = _schema(source)
     if isinstance(schema, str):

@@ -65,7 +65,7 @@ def _compile_backtracking(pattern: str) -> Any:
         raise TimeoutError
     try:
         return regex.compile(pattern)
-    except (regex.error, ValueError, OverflowError):
+    except regex.error, ValueError, OverflowError:
         raise FormatError(
             translatable("The pattern {pattern} is not a valid regular expression.").format(pattern=brief(pattern, 60))
         ) from None

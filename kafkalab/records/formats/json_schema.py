@@ -103,7 +103,7 @@ class JsonSchema(Schema):
         except RecursionError:
             reason = translatable("The record was not validated: it is nested too deeply, or the schema is infinitely recursive.")
             raise FormatError(reason) from None
-        except (UnknownType, TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
+        except UnknownType, TypeError, AttributeError, LookupError, ValueError, ArithmeticError:
             raise invalid_schema(self.title, translatable("a keyword in this schema or a referenced schema has an invalid value")) from None
 
 

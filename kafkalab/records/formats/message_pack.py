@@ -71,7 +71,7 @@ def _unpacked(content: bytes) -> Any:
         checker.feed(content)
         checker.skip()
         return msgpack.unpackb(content, strict_map_key=False, object_pairs_hook=_Pairs, unicode_errors="surrogateescape")
-    except (ValueError, msgpack.UnpackException):
+    except ValueError, msgpack.UnpackException:
         raise FormatError(translatable("The data is not valid MessagePack.")) from None
 
 

@@ -78,7 +78,7 @@ class IntegerFormat(Format):
     def encode(self, text: str) -> bytes:
         try:
             return int(text.replace("−", "-")).to_bytes(self._size_bytes, signed=True)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             limit = 1 << (8 * self._size_bytes - 1)
             raise FormatError(translatable("Enter an integer from {low} to {high}.").format(low=-limit, high=limit - 1)) from None
 

@@ -96,7 +96,7 @@ class JsonConverter:
         if len(payload) <= _UNCOUNTED_BYTES_MAX:
             try:
                 return self._parsed(message, payload, path)
-            except (DecodeError, UnicodeDecodeError):
+            except DecodeError, UnicodeDecodeError:
                 self._depth = depth
         values = self._values
         try:
@@ -238,7 +238,7 @@ class JsonConverter:
             try:
                 data = self.record(inner, message.value, path)
                 return {"@type": message.type_url, **({"value": data} if name in _SPECIAL else data)}
-            except (DecodeError, UnicodeDecodeError):
+            except DecodeError, UnicodeDecodeError:
                 self._depth, self.problem = depth, problem
                 self._note(translatable("{field} is not a valid {type}, and is shown in its raw form."), path, type=name)
         return {"@type": message.type_url, _PACKED: base64.b64encode(message.value).decode()}
@@ -398,7 +398,7 @@ def _set_from_text(message: Any, data: Any, path: str) -> None:
             message.ToJsonString()  # Called only to check that the value is in range.
         else:
             raise ValueError(data)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise _expected_error(
             path, translatable('a string such as "{example}"').format(example=_AS_TEXT[message.DESCRIPTOR.full_name])
         ) from None

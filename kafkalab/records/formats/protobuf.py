@@ -108,7 +108,7 @@ class ProtobufSchema(Schema):
                 message = message if self._indexes.get(message) == indexes else self._names[indexes]
             empty = self._new(message)
             data = shower.record(empty, payload)
-        except (DecodeError, EncodeError, UnicodeDecodeError, ApiError, LookupError):
+        except DecodeError, EncodeError, UnicodeDecodeError, ApiError, LookupError:
             raise FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0])) from None
         except RecursionError:
             raise too_large() from None
@@ -121,7 +121,7 @@ class ProtobufSchema(Schema):
         built = self._new(message)
         try:
             payload = Filler(self._type).record(built, parse_json(text))
-        except (EncodeError, RecursionError):
+        except EncodeError, RecursionError:
             raise too_large() from None
         if not is_framed:
             return payload
@@ -226,7 +226,7 @@ class _NearbyFiles:
         for path in islice(sources, NEIGHBOURS_MAX):
             try:
                 text = file_text(path, "replace") if path.stat().st_size <= _NEIGHBOUR_BYTES_MAX else ""
-            except (FormatError, OSError):
+            except FormatError, OSError:
                 continue
             package = _PACKAGE.search(text)
             for short_name in set(re.findall(r"\bmessage\s+(\w+)", text)):
@@ -252,7 +252,7 @@ def _parse_base64_descriptor(text: str) -> FileDescriptorProto | None:
     """
     try:
         file = FileDescriptorProto.FromString(base64.b64decode(text, validate=True))
-    except (ValueError, DecodeError):
+    except ValueError, DecodeError:
         return None
     return file if file.name else None
 

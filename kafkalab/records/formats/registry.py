@@ -117,7 +117,7 @@ class SchemaRegistry:
         entry = self._by_id(schema_id, subject)
         try:
             references = self._references(entry, self._context_of(entry, schema_id, subject))
-        except (KeyError, TypeError):
+        except KeyError, TypeError:
             raise self._no_registry() from None
         return SchemaSource(
             schema_id=str(schema_id),
@@ -132,7 +132,7 @@ class SchemaRegistry:
         entry = self._version(subject, str(version))
         try:
             return entry, self._references(entry, _context(subject))
-        except (KeyError, TypeError):
+        except KeyError, TypeError:
             raise self._no_registry() from None
 
     def register(self, subject: str, avro_schema: str) -> None:
@@ -267,7 +267,7 @@ class SchemaRegistry:
             raise self._no_registry() from None
         try:
             return json.loads(body)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             raise self._no_registry() from None
 
     def _status_error(self, status: int, missing: str) -> FormatError:
@@ -323,7 +323,7 @@ def _explanation(response: http.client.HTTPResponse) -> str:
     """
     try:
         return str(json.loads(response.read1(_ERROR_BYTES_MAX))["message"])
-    except (OSError, http.client.HTTPException, ValueError, LookupError, TypeError, RecursionError):
+    except OSError, http.client.HTTPException, ValueError, LookupError, TypeError, RecursionError:
         return response.reason
 
 

@@ -124,7 +124,7 @@ def buffer_entry(content: bytes) -> BufferEntry | None:
         fields.sized()
         fields.sized()
         entry = BufferEntry(fields.sized(), topic, partition, offset, timestamp_ms, fields.number(8))
-    except (FormatError, UnicodeDecodeError):
+    except FormatError, UnicodeDecodeError:
         return None
     return entry if fields.is_at_end and topic and timestamp_ms in TIMES and entry.buffer_time_ms in TIMES else None
 

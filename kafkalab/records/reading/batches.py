@@ -109,7 +109,7 @@ class Chunk:
                     starts, place = _locate(data, position + HEADER_BYTES, end, find, place)
                     if starts:
                         self._candidate_batches.append((position, standing, starts))
-                except (ApiError, IndexError):
+                except ApiError, IndexError:
                     self._candidate_batches.append((position, standing, None))
             position = end
         self.next_offset = next_offset
@@ -237,7 +237,7 @@ class Chunk:
             payload = bytes(records_payload(self._data, position, header)) if header.record_count else b""
             starts, _ = _locate(payload, 0, len(payload), None)
             deltas = [read_varint(payload, read_varint(payload, start + 1, VARLONG_BYTES_MAX)[1])[0] for start in starts]
-        except (ApiError, IndexError):
+        except ApiError, IndexError:
             return  # Report the corrupt batch instead of its records.
         expected = 0
         for delta in [*deltas, header.last_offset_delta + 1]:

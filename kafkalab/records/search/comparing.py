@@ -143,7 +143,7 @@ def _parse_timestamp(data: Any) -> int | None:
 def _seconds(moment: datetime) -> int:
     try:
         return round(moment.timestamp())
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         # Local time conversion fails before 1970 on Windows, and at the limits of the date range on every platform.
         return round(moment.replace(tzinfo=datetime.now().astimezone().tzinfo).timestamp())
 

@@ -42,7 +42,7 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
             )
         expression = jmespath.compile(re.sub(rf"{_QUOTED_PARTS}|`([^`]*)`", functions.in_place_of_literal, quoted))
         expression.search({}, options)
-    except (JMESPathTypeError, TypeError, ArithmeticError):
+    except JMESPathTypeError, TypeError, ArithmeticError:
         pass  # The test evaluation above only checks for unknown functions. Ignore type errors, because they depend on the record.
     except RecursionError:
         raise FilterError(translatable("The filter is nested too deeply.")) from None
@@ -53,7 +53,7 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
     def search(data: dict[str, Any]) -> Any:
         try:
             return expression.search(_without_floats(data) if functions.has_fractions else data, options)
-        except (ValueError, TypeError, ArithmeticError, RecursionError):
+        except ValueError, TypeError, ArithmeticError, RecursionError:
             return None
 
     return search

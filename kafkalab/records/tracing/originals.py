@@ -166,7 +166,7 @@ def _compare_json(copy: Any, original: Any) -> _Agreement:
 def _parsed(content: bytes) -> Any:
     try:
         return json.loads(content, parse_float=Decimal)
-    except (ValueError, InvalidOperation, RecursionError):
+    except ValueError, InvalidOperation, RecursionError:
         return _NOT_JSON
 
 

@@ -141,7 +141,7 @@ class Producer:
             batch.open_attempts += 1
         try:
             return client.send(leader, ApiKey.PRODUCE, body).responses[0].partition_responses
-        except (Unreachable, Throttled, AuthenticationFailed):
+        except Unreachable, Throttled, AuthenticationFailed:
             for batch in batches.values():
                 batch.open_attempts -= 1
             raise

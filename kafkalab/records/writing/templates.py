@@ -162,7 +162,7 @@ def _compile(name: str, arguments: str, *, is_closed: bool) -> Generate:
         generate = generator.make(*words)
         if is_closed:
             return generate
-    except (TypeError, ValueError, ArithmeticError):
+    except TypeError, ValueError, ArithmeticError:
         pass  # Ignore Python's error message, because a usage example is more helpful.
     raise FormatError(
         translatable("Invalid arguments for the {name} generator. Example: {example}.").format(name=name, example=generator.example)

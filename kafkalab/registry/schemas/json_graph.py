@@ -106,7 +106,7 @@ def build_graph(documents: Documents) -> Node:
     except Unresolvable as error:
         text = translatable("The $ref {name} is not in the schema or among its references. The registry never downloads schemas.")
         raise InvalidSchema(missing_target(error) or text.format(name=brief(error.ref))) from None
-    except (TypeError, AttributeError, LookupError, ValueError, ArithmeticError):
+    except TypeError, AttributeError, LookupError, ValueError, ArithmeticError:
         # An invalid keyword can get past meta-schema validation. That validation does not check every possible $ref target, and it stops
         # early on very large schemas.
         raise InvalidSchema(translatable("a keyword in this schema or a referenced schema has an invalid value")) from None

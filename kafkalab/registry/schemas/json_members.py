@@ -144,7 +144,7 @@ class Members:
         self._step(_PATTERN_STEPS)
         try:
             return matches(pattern, name, _PATTERN_TIMEOUT_S)
-        except (FormatError, TimeoutError, ModuleNotFoundError):
+        except FormatError, TimeoutError, ModuleNotFoundError:
             raise TooComplex from None
 
 

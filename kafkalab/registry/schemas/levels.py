@@ -55,7 +55,7 @@ def _compare(new: ParsedSchema, old: ParsedSchema, direction: Direction, version
         return comparison.incompatibilities
     try:
         reader.check_reads(writer, comparison)
-    except (TooComplex, RecursionError):
+    except TooComplex, RecursionError:
         text = translatable("The schemas are too complex to compare. To skip the check, set the compatibility level to NONE.")
         comparison.report("", "TOO_COMPLEX", text)
     return comparison.incompatibilities

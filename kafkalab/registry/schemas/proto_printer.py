@@ -211,7 +211,7 @@ class _Printer:
             if descriptor is not None:
                 options = message_factory.GetMessageClass(descriptor).FromString(content)
             return list(_assignments(options, "", has_extensions=descriptor is not None))
-        except (DecodeError, UnicodeDecodeError):
+        except DecodeError, UnicodeDecodeError:
             raise _invalid(options.DESCRIPTOR.name) from None
 
 

@@ -99,7 +99,7 @@ def _descriptor(text: str) -> FileDescriptorProto | None:
         file = FileDescriptorProto.FromString(content)
         if file.ListFields():
             return file
-    except (DecodeError, UnicodeDecodeError):
+    except DecodeError, UnicodeDecodeError:
         pass
     raise InvalidSchema(translatable("The schema is neither .proto source nor a valid base64-encoded FileDescriptorProto."))
 

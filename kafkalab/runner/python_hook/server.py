@@ -124,7 +124,7 @@ class HookServer:
                 return True
         except BlockingIOError:
             return False
-        except (OSError, ValueError, RecursionError, msgspec.DecodeError):
+        except OSError, ValueError, RecursionError, msgspec.DecodeError:
             pass
         with suppress(OSError):
             peer.socket.shutdown(socket.SHUT_RDWR)

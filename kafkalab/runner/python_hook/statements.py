@@ -48,7 +48,7 @@ class Statements:
         path = os.path.join(self._directory, frame.path)
         try:
             status = os.stat(path)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         if not stat.S_ISREG(status.st_mode) or status.st_size > FILE_BYTES_MAX or status.st_mtime > started_s:
             return None

@@ -199,7 +199,7 @@ class LiveStage(ScenarioStage):
                     with self._asking_lock:
                         self._asking[thread] = connection
                     response = _exchange(connection, api_key, version, number, body)
-            except (OSError, codec.DecodeError):
+            except OSError, codec.DecodeError:
                 # The broker is down, unreachable or too slow, so the outcome of the request is unknown.
                 pass
             finally:

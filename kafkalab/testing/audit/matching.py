@@ -72,7 +72,7 @@ def _json_field(content: bytes, path: str) -> bytes | None:
         data = json.loads(content)
         for name in path.split("."):
             data = data[int(name)] if isinstance(data, list) else data[name]
-    except (ValueError, LookupError, TypeError, RecursionError):
+    except ValueError, LookupError, TypeError, RecursionError:
         return None
     if data is None:
         return None

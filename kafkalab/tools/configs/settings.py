@@ -99,7 +99,7 @@ def _names(client: ToolClient, resource: Resource, wanted: str | None = None) ->
     if resource is Resource.GROUP:
         try:
             configured = configured_names(client, resource)
-        except (Unsupported, BrokerError):
+        except Unsupported, BrokerError:
             # The groups that have configs cannot be listed, because the cluster is too old or the user has no permission on the cluster
             # resource. Assume that the requested group has configs.
             configured = [wanted] if wanted else []

@@ -93,7 +93,7 @@ def running_nodes() -> list[RunningNode]:
 def _node_in(folder: Path) -> RunningNode | None:
     try:
         holder = DirLock.holder(folder)
-    except (FileNotFoundError, PermissionError):
+    except FileNotFoundError, PermissionError:
         return None  # The node is removing its entry. Windows denies access to a file while it is being deleted.
     if holder is None:
         _remove(folder)

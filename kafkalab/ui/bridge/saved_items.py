@@ -49,7 +49,7 @@ class _ItemsFile:
         except FileNotFoundError:
             self._stamp = ()
             self._items = {}
-        except (OSError, _FileAccessError):
+        except OSError, _FileAccessError:
             pass  # The error is reported on the next save.
         return self._items
 
@@ -70,7 +70,7 @@ class _ItemsFile:
             raise _FileAccessError(error.strerror) from error
         except json.JSONDecodeError as error:
             raise _FileAccessError(tr("line {line} is invalid; fix the file or move it elsewhere").format(line=error.lineno)) from error
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             data = None
         version, items = (data.get("version"), data.get("items")) if isinstance(data, dict) else (None, None)
         if isinstance(version, int) and version > FORMAT_VERSION:

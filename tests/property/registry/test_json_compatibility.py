@@ -150,7 +150,7 @@ def is_compatible(old, new):
     comparison = Comparison(Direction.BACKWARD, 1)
     try:
         json_compatibility.compare(reader, writer, comparison)
-    except (TooComplex, RecursionError):
+    except TooComplex, RecursionError:
         return False
     return not comparison.incompatibilities
 

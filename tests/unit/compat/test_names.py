@@ -28,7 +28,7 @@ def test_every_released_name_exists():
         name, *members = line.split()
         try:
             found = pkgutil.resolve_name(name)
-        except (ImportError, AttributeError):
+        except ImportError, AttributeError:
             missing.append(name)
             continue
         fields = get_annotations(found, format=Format.FORWARDREF) if isinstance(found, type) else ()

@@ -54,7 +54,7 @@ def handle(services: ControllerServices, ctx: RequestContext, request: EnvelopeR
     try:
         client = ctx.connection.forwarded(principal, str(ip_address(bytes(request.client_host_address))))
         header = codec.read_request_header(request.request_data)
-    except (codec.DecodeError, ValueError):
+    except codec.DecodeError, ValueError:
         return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
     spec = API_SPECS.get(header.api_key)
     if spec is None or not spec.forwarded:

@@ -81,7 +81,7 @@ def _from_environment(parameters: _Parameters, path: str, key: str) -> str:
         raise _UnresolvedVariable("this provider takes a name only, without a path or a default")
     try:
         is_allowed = re.fullmatch(parameters.get("allowlist.pattern", ".*"), key)
-    except (re.error, OverflowError):
+    except re.error, OverflowError:
         raise _UnresolvedVariable("the provider's allowlist.pattern is not a valid regular expression") from None
     if not is_allowed:
         raise _UnresolvedVariable(f"the provider's allowlist.pattern does not match {key}")

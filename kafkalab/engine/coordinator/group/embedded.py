@@ -52,7 +52,7 @@ def subscribed_topics(data: bytes) -> frozenset[str] | None:
         for _ in range(count):
             topic, pos = _read_string(data, pos)
             topics.add(topic)
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return None
     return frozenset(topics)
 
@@ -63,7 +63,7 @@ def worker_url(data: bytes) -> str:
     """
     try:
         url, _ = _read_string(data, 2)
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return ""
     return url if len(url) <= URL_LENGTH_MAX else ""
 
@@ -78,7 +78,7 @@ def assigned_partitions(data: bytes) -> tuple[tuple[str, int], ...]:
             partitions, pos = _count(data, pos, 4)
             pairs += [(topic, partition) for partition in struct.unpack_from(f">{partitions}i", data, pos)]
             pos += 4 * partitions
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return ()
     return tuple(sorted(pairs))
 
@@ -113,7 +113,7 @@ def decode_subscription(data: bytes) -> Subscription | None:
             pos += 4
             if _I16.unpack_from(data, pos) != (-1,):
                 rack_id, pos = _read_string(data, pos)
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return None
     return Subscription(version=version, topics=frozenset(topics), owned=owned, rack_id=rack_id)
 
@@ -131,7 +131,7 @@ def decode_assignment(data: bytes) -> Assignment | None:
     try:
         partitions, pos = _partitions_by_topic(data, 2)
         (user_data,) = _I32.unpack_from(data, pos)
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return None
     return Assignment(partitions=partitions, has_user_data=user_data > 0)
 
@@ -156,7 +156,7 @@ def user_data_of(data: bytes, *, is_assignment: bool) -> bytes:
             for _ in range(count):
                 pos = _read_string(data, pos)[1]
         return data[pos + 4 : _skip_user_data(data, pos)]
-    except (_Malformed, struct.error, UnicodeDecodeError):
+    except _Malformed, struct.error, UnicodeDecodeError:
         return b""
 
 

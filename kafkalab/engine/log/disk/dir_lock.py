@@ -66,7 +66,7 @@ else:
                 # Use an open file description (OFD) lock, which belongs to this descriptor. A process-level lock would be released as soon
                 # as the process closed any descriptor for the file.
                 fcntl.fcntl(fd, fcntl.F_OFD_SETLK, whole_file)
-            except (BlockingIOError, PermissionError):
+            except BlockingIOError, PermissionError:
                 return False
             except OSError:
                 # The file system does not support byte-range locks, so Kafka cannot have locked the file either.

@@ -146,7 +146,7 @@ def _closing_on_error(segments: list[Segment]) -> Iterator[None]:
     """
     try:
         yield
-    except (OSError, StorageError, ApiError):
+    except OSError, StorageError, ApiError:
         for segment in segments:
             segment.close()
         raise

@@ -142,7 +142,7 @@ class Segment:
         if self._transactions is None:
             try:
                 self._transactions = TransactionIndex.load(self._storage.read(self.path(TRANSACTION_INDEX_SUFFIX)), self.base_offset)
-            except (FileNotFoundError, CorruptTransactionIndex):
+            except FileNotFoundError, CorruptTransactionIndex:
                 self._transactions = TransactionIndex()
         return self._transactions
 
@@ -365,7 +365,7 @@ class Segment:
         """
         try:
             _, header = next(self.headers(position, chunk_bytes=HEADER_BYTES))
-        except (ApiError, StopIteration):
+        except ApiError, StopIteration:
             return False
         return self.base_offset <= header.last_offset <= self.base_offset + indexed
 

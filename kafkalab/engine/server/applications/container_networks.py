@@ -47,7 +47,7 @@ def is_on_container_network(host: IPv4Address, interfaces: Iterable[Interface], 
 def _look(host: IPv4Address, period: int) -> bool:
     try:
         return is_on_container_network(host, _interfaces(), _gateways())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

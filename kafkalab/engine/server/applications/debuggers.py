@@ -113,7 +113,7 @@ class ProcessProbe:
                 self._has_debugger = self._setup.is_attached or _has_native_debugger(process) or self._has_debugger_connection()
         except psutil.NoSuchProcess:
             return None
-        except (psutil.Error, OSError):
+        except psutil.Error, OSError:
             return ProcessReading()
         is_at_breakpoint = bool(self._mark) and os.path.lexists(self._mark)
         is_suspended = status in (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP)

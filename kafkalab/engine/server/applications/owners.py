@@ -81,7 +81,7 @@ class ProcessDescriber:
                 return None
             key = process.pid, process.create_time(), executable
             description = self._known.pop(key, None) or _describe(process, executable, command_line)
-        except (psutil.Error, OSError):
+        except psutil.Error, OSError:
             return None
         self._known[key] = description
         if len(self._known) > DESCRIBED_MAX:
@@ -154,7 +154,7 @@ def search_system_table(sockets: Collection[ClientSocket]) -> dict[ClientSocket,
             return None
     try:
         return {found: entry.pid for found, entry in _matching(psutil.net_connections("tcp"), sockets) if entry.pid}
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return {}
 
 

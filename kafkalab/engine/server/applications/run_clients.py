@@ -26,7 +26,7 @@ def own_start_id(process: psutil.Process) -> str:
     """Return the id in a process's environment, or an empty string if it has none or cannot be read."""
     try:
         start_id = process.environ().get(START_ID_VARIABLE, "")
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return ""
     return start_id if _START_ID.fullmatch(start_id) else ""
 
@@ -41,7 +41,7 @@ def given_name_of(process: psutil.Process) -> str:
     started = next(filter(own_start_id, _lineage(process)), process)
     try:
         name = process.environ().get(NAME_VARIABLE) or started.environ().get(NAME_VARIABLE, "")
-    except (psutil.Error, OSError):
+    except psutil.Error, OSError:
         return ""
     return name.strip()[:NAME_LENGTH_MAX].encode(errors="replace").decode()
 

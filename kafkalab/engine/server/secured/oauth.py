@@ -63,7 +63,7 @@ async def own_token(context: NodeContext, config: BrokerConfig, options: Mapping
         token = fetch_token(config.overrides, options) or ""
         try:
             left_ms = (read_token(token)[1]["exp"] - time.time()) * 1000
-        except (TokenRefused, KeyError, TypeError, OverflowError):
+        except TokenRefused, KeyError, TypeError, OverflowError:
             raise ConfigError(TOKEN_URL, None, f"{TOKEN_URL}: the token is not a JWT with an exp claim") from None
         return token, max(REFRESH_MS_MIN, left_ms * config.get_double("sasl.login.refresh.window.factor"))
 

@@ -41,7 +41,7 @@ def or_none(decode: Callable[_Arguments, _Decoded]) -> Callable[_Arguments, _Dec
     def lenient(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> _Decoded | None:
         try:
             return decode(*args, **kwargs)
-        except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+        except ValueError, LookupError, TypeError, AttributeError, RecursionError:
             return None
 
     return lenient

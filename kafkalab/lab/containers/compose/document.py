@@ -53,7 +53,7 @@ def load_document(path: Path) -> dict[str, object]:
         # Report only the line number, because the line may contain a password.
         line_number = e.problem_mark.line + 1 if e.problem_mark else 1
         raise ComposeError(joined([f"{path}, line {line_number}: invalid YAML", e.problem], ": ")) from None
-    except (yaml.YAMLError, UnicodeError):
+    except yaml.YAMLError, UnicodeError:
         raise ComposeError(f"{path} is not a YAML file: it contains control characters.") from None
     if not isinstance(document, dict | None):
         raise ComposeError(f"{path} is not a Compose file: it has no 'services' section.")

@@ -85,7 +85,7 @@ def find_session(given: ProjectOptions) -> Session | None:
         return None
     try:
         session = json.loads(entry.read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         text = translatable("KafkaLab has not started the containers of {project} yet. Check its window or terminal.")
         raise DockerError(text.format(project=project)) from None
     *files, override = map(Path, session["files"])

@@ -42,7 +42,7 @@ def needed_schemas(rows: Iterable[Row], registry: SchemaRegistry) -> tuple[Schem
             size_bytes = len(msgspec.msgpack.encode(source))
         except RegistryUnavailable:
             raise
-        except (FormatError, UnicodeError):
+        except FormatError, UnicodeError:
             continue
         if size_bytes <= left_bytes:
             sources.append(source)

@@ -178,7 +178,7 @@ def test_the_other_members_continue_after_any_response(seed: int) -> None:
         version = API_SPECS[api_key].max_version
         try:
             codec.encode_response_body(api_key, version, changed)
-        except (struct.error, AttributeError, TypeError):
+        except struct.error, AttributeError, TypeError:
             return body
         return changed if isinstance(changed, dict) else body
 

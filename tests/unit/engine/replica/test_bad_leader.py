@@ -76,7 +76,7 @@ def over_the_wire(api_key: ApiKey, response: Any) -> Any:
     version = API_SPECS[api_key].max_version
     try:
         return codec.decode_response(api_key, version, codec.encode_response_body(api_key, version, as_body(response)))
-    except (struct.error, AttributeError, TypeError):
+    except struct.error, AttributeError, TypeError:
         return None
 
 
@@ -327,7 +327,7 @@ def test_whatever_a_controller_answers_to_isr_changes_the_leader_serves(world: W
         answer = spoilt(thawed_body(honest(request)), rng, rng.choice((0.0, 0.1, 0.5)))
         try:
             codec.encode_response_body(ApiKey.ALTER_PARTITION, 3, as_body(answer))
-        except (struct.error, AttributeError, TypeError):
+        except struct.error, AttributeError, TypeError:
             return {"error_code": 9_999, "topics": ()}
         return dict(as_body(answer))
 
