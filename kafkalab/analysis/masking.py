@@ -5,15 +5,13 @@ from dataclasses import fields, is_dataclass, replace
 from functools import cache
 from itertools import pairwise
 from operator import is_
-from typing import Any, Final, TypeVar, cast
+from typing import Any, Final, cast
 
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.common.secret_names import is_password_option
 from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry.secret_marks import Printed, marked_values
-
-T = TypeVar("T")
 
 FREE_TEXT_FIELDS: Final = frozenset(
     {
@@ -24,7 +22,7 @@ FREE_TEXT_FIELDS: Final = frozenset(
 """The fields that can quote a program. Names and ids are left alone, because other data refers to them."""
 
 
-def masked(value: T, secrets: KnownSecrets) -> T:
+def masked[T](value: T, secrets: KnownSecrets) -> T:
     """Mask the free text and commands in nested dataclasses and tuples. Return the same object if it has no secret.
 
     Marked values are added to ``secrets``, so that later calls mask them too.

@@ -2,7 +2,7 @@
 
 import logging
 import threading
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QObject, QTimer
 
@@ -14,10 +14,8 @@ _log = logging.getLogger(__name__)
 SAVE_DELAY_MS: Final = 3_000
 """The changes within this time are saved together."""
 
-T = TypeVar("T")
 
-
-class Autosave(QObject, Generic[T]):
+class Autosave[T](QObject):
     """Saves in the background after a change, and once more when its session ends.
 
     :param description: what is saved, for the log.

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QObject, QSettings, QTimer
 from PySide6.QtWidgets import QApplication
@@ -40,7 +40,6 @@ from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 FIRST_PAINT_MS: Final = 30
 """The delay before the cluster is started, which gives the window time to appear."""
@@ -250,7 +249,7 @@ class Session(QObject):
         threading.Thread(target=self._kill_all, name="kafkalab-kill-all", daemon=True).start()
 
 
-def _in_thread(job: Callable[[], T], *, name: str) -> asyncio.Future[T]:
+def _in_thread[T](job: Callable[[], T], *, name: str) -> asyncio.Future[T]:
     """Run a job in a daemon thread, so that the job does not block interpreter exit."""
     done: Future[T] = Future()
     done.set_running_or_notify_cancel()

@@ -17,7 +17,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Final, Self, TypeVar
+from typing import TYPE_CHECKING, Final, Self
 
 from kafkalab.client.connection import ClientConnection
 from kafkalab.client.errors import BrokerError, Cancelled, ClientError, ConnectionFailed, NotKafka, TimedOut, Unreachable, check
@@ -35,7 +35,6 @@ from kafkalab.engine.protocol.messages import BodyT, DecodedT
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor, MetadataRequest
 
-T = TypeVar("T")
 
 RETRY_BACKOFF_S: Final = 0.02
 RETRY_BACKOFF_MAX_S: Final = 0.25
@@ -226,7 +225,7 @@ class KafkaClient:
 
     # --- retries ---------------------------------------------------------------------------------
 
-    def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
+    def retry[T](self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
         """Call a function, retrying if it raises :class:`ConnectionFailed` or a retriable :class:`BrokerError`.
 
         :param final: errors to raise immediately even though Kafka classifies them as retriable.

@@ -1,16 +1,16 @@
 """Sends requests to group and transaction coordinators. Requests are retried while a coordinator is moving or loading its state."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from kafkalab.client.client import GROUP_KEY, KafkaClient
-from kafkalab.client.partition_requests import HasErrorCode, ResultT, checked
+from kafkalab.client.partition_requests import HasErrorCode, checked
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor
 
-Results = Callable[[DecodedT], Iterable[HasErrorCode]]
+type Results[DecodedT = Any] = Callable[[DecodedT], Iterable[HasErrorCode]]
 """A function that takes a response and returns the parts whose error codes should be checked."""
 
 
@@ -40,7 +40,9 @@ def ask_coordinator(
     return client.retry(attempt)
 
 
-def ask_all_coordinators(client: KafkaClient, api_key: Api[BodyT, ResultT], body: BodyFor[BodyT]) -> dict[int, ResultT]:
+def ask_all_coordinators[BodyT: Mapping[str, Any], ResultT: HasErrorCode](
+    client: KafkaClient, api_key: Api[BodyT, ResultT], body: BodyFor[BodyT]
+) -> dict[int, ResultT]:
     """Query all online brokers and return the responses, keyed by broker id.
 
     After a failure, all brokers are queried again, because coordinators may have moved.

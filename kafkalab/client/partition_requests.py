@@ -1,7 +1,7 @@
 """Sends multi-partition requests to the leaders. Each partition succeeds or fails independently."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed, NotKafka, TimedOut
@@ -15,7 +15,6 @@ class HasErrorCode(Protocol):
     error_code: int
 
 
-ResultT = TypeVar("ResultT", bound=HasErrorCode)
 Ask = Callable[[int, Sequence[TopicPartition]], Iterable[Any]]
 """A function that sends a request for the given partitions to a broker, and returns the topic entries from the response."""
 
@@ -43,7 +42,7 @@ def error_of(result: HasErrorCode) -> BrokerError | None:
     return BrokerError(Errors.of(result.error_code), getattr(result, "error_message", None)) if result.error_code else None
 
 
-def checked(result: ResultT) -> ResultT:
+def checked[ResultT: HasErrorCode](result: ResultT) -> ResultT:
     """Raise an exception if a response or response entry contains an error. Otherwise, return it unchanged."""
     if error := error_of(result):
         raise error

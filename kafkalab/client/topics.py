@@ -1,7 +1,7 @@
 """Creating, describing and deleting topics, adding partitions, and deleting records."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import has_own_values
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
         DescribeTopicPartitionsResponse,
     )
 
-T = TypeVar("T")
 
 PAGE_PARTITIONS: Final = 2000
 """The number of partitions per DescribeTopicPartitions page. This matches the default in Kafka's clients, and the broker's default for
@@ -101,7 +100,7 @@ def create_topic(
     )
 
 
-def retry_on_new(client: KafkaClient, attempt: Callable[[], T]) -> T:
+def retry_on_new[T](client: KafkaClient, attempt: Callable[[], T]) -> T:
     """Retry an operation on newly created partitions. Unknown partition errors are retried too, because broker metadata may lag."""
 
     def once() -> T:

@@ -8,14 +8,12 @@ import ssl
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.loopback import fail_at_first_refusal
 from kafkalab.engine.common.endpoints import Address, is_loopback
 from kafkalab.engine.common.texts import translatable
-
-T = TypeVar("T")
 
 CANCEL_POLL_S: Final = 0.05
 CANCELLED: Final = translatable("The request was canceled.")
@@ -96,7 +94,7 @@ class Transport(io.RawIOBase):
         while rest:
             rest = rest[self._complete(selectors.EVENT_WRITE, self._socket.send, rest) :]
 
-    def _complete(self, event: int, operation: Callable[[Any], T], argument: object) -> T:
+    def _complete[T](self, event: int, operation: Callable[[Any], T], argument: object) -> T:
         while True:
             try:
                 return operation(argument)

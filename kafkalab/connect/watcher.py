@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from math import inf
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
@@ -20,8 +20,6 @@ from kafkalab.connect.replay import ConnectChange, ConnectReplay, Store
 from kafkalab.connect.rest import WorkerApi, is_on_this_machine
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
-
-T = TypeVar("T")
 
 LOOK_TIMEOUT_S: Final = 5.0
 RETRY_INTERVAL_S: Final = 3.0
@@ -85,7 +83,7 @@ class ConnectState:
         """Whether any worker has responded."""
         return any(worker.version for worker in self.workers)
 
-    def call(self, work: Callable[[WorkerApi], T], timeout_s: float = TIMEOUT_S) -> T:
+    def call[T](self, work: Callable[[WorkerApi], T], timeout_s: float = TIMEOUT_S) -> T:
         """Call ``work`` with a REST client for the first Connect worker that accepts a connection."""
         failure = WorkerAbsent(NO_WORKER)
         for worker in self.workers:

@@ -1,7 +1,7 @@
 """The schema registry requests used when copying between clusters."""
 
 from collections.abc import Callable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 from urllib.parse import quote
 from uuid import UUID
 
@@ -14,8 +14,6 @@ from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
 from kafkalab.registry.entries import LATEST, Content, Version, without_nulls
-
-T = TypeVar("T")
 
 TIMEOUT_S: Final = 30.0
 IMPORT: Final = "IMPORT"
@@ -135,7 +133,7 @@ class CopyRegistry:
                 pass
             raise CopyError(joined((error, import_mode_warning(subject)), " ")) from None
 
-    def _get(self, path: str, result_type: type[T]) -> T | None:
+    def _get[T](self, path: str, result_type: type[T]) -> T | None:
         if self._is_cancelled():
             raise Cancelled(CANCELLED)
         if path not in self._responses:

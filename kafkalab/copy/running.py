@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.client.acls import create_acls, knows_change
 from kafkalab.client.client import KafkaClient
@@ -34,8 +34,6 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading.logs import TIMEOUT_S, FetchedLogs
-
-Item = TypeVar("Item")
 
 RETRY_S: Final = 120.0
 """How long failed requests are retried. This is Kafka's default delivery.timeout.ms, which is long enough for a broker restart."""
@@ -177,7 +175,7 @@ class _CopyRun:
         finally:
             self._restore_configs()
 
-    def _run_in_parallel(self, stage: str, total: int, items: Iterable[Item], work: Callable[[Item], object]) -> None:
+    def _run_in_parallel[Item](self, stage: str, total: int, items: Iterable[Item], work: Callable[[Item], object]) -> None:
         """Process items in parallel. If one worker fails, each of the other workers stops before starting its next step."""
 
         def guarded(item: Item) -> None:

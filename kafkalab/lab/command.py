@@ -10,8 +10,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import cached_property
-from types import MappingProxyType, NoneType, UnionType
-from typing import Annotated, Any, Final, Literal, TypeVar, Union, get_args, get_origin
+from types import MappingProxyType, NoneType
+from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin
 
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
@@ -44,7 +44,6 @@ _WITH_LENIENT_FLAGS: Final = frozenset(
 )
 """The text commands that treat unrecognized flag values as False. Scripts written for version 0.1.0 may rely on this behavior."""
 
-F = TypeVar("F", bound=Callable[..., Any])
 NameOf = Callable[[int], str]
 """Returns a node's display name."""
 
@@ -298,7 +297,9 @@ class Call:
         return getattr(cluster, self.name)(*self.args, **self.named)
 
 
-def command(says: Says, *, title: str = "", tip: str, menu: str = "Cluster", local_only: bool = False) -> Callable[[F], F]:
+def command[F: Callable[..., Any]](
+    says: Says, *, title: str = "", tip: str, menu: str = "Cluster", local_only: bool = False
+) -> Callable[[F], F]:
     """Mark a method as a cluster command.
 
     :param says: a description with ``{argument}`` placeholders, or a function that returns the description.
@@ -329,7 +330,7 @@ def _parameter(parameter: inspect.Parameter) -> Parameter:
 
 def _kind_of(hint: Any) -> tuple[Kind, tuple[str, ...], bool]:
     takes_none = False
-    if get_origin(hint) in (Union, UnionType):
+    if get_origin(hint) is Union:
         parts = [part for part in get_args(hint) if part is not NoneType]
         takes_none = len(parts) < len(get_args(hint))
         if int in parts and len(parts) == 2:

@@ -7,9 +7,7 @@ a command (:mod:`kafkalab.lab.command`) changes it. Queries have no menu entry o
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from types import MappingProxyType
-from typing import Any, TypeVar
-
-F = TypeVar("F", bound=Callable[..., Any])
+from typing import Any
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +20,7 @@ class Query:
     is_local_only: bool = False
 
 
-def query(*, read_only: bool = True, local_only: bool = False) -> Callable[[F], F]:
+def query[F: Callable[..., Any]](*, read_only: bool = True, local_only: bool = False) -> Callable[[F], F]:
     """Mark a method as a query. Its arguments and result must be JSON-serializable; see :mod:`kafkalab.lab.queries.serialization`.
 
     :param read_only: False if the method changes state that other queries depend on, as ``clear_ledger`` does.

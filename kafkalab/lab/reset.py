@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.node import KafkaNode
@@ -16,8 +16,6 @@ from kafkalab.lab.interface import ClusterInterface
 from kafkalab.lab.nodes.node_supervisor import NodeSupervisor, RunState
 from kafkalab.lab.plan.layout import CONTROLLER
 from kafkalab.lab.processes.child_process import ChildEnded
-
-T = TypeVar("T")
 
 RESET_TIMEOUT_S: Final = 10.0
 POLL_S: Final = 0.001
@@ -84,10 +82,10 @@ class ClusterReset:
         _poll(lambda: all(self._run_on_all_nodes(applied)) or None)
         return self._call_on_controller(read_baseline)
 
-    def _call_on_controller(self, function: Callable[[KafkaNode], T | None]) -> T:
+    def _call_on_controller[T](self, function: Callable[[KafkaNode], T | None]) -> T:
         return _poll(lambda: next((result for result in self._run_on_all_nodes(function) if result is not None), None))
 
-    def _run_on_all_nodes(self, function: Callable[[KafkaNode], T]) -> list[T]:
+    def _run_on_all_nodes[T](self, function: Callable[[KafkaNode], T]) -> list[T]:
         try:
             results = [runner.visit(function, RESET_TIMEOUT_S) for runner in self._supervisor.live_runners()]
         except (TimeoutError, ChildEnded) as e:
@@ -97,7 +95,7 @@ class ClusterReset:
         return results
 
 
-def _poll(ask: Callable[[], T | None]) -> T:
+def _poll[T](ask: Callable[[], T | None]) -> T:
     deadline = time.monotonic() + RESET_TIMEOUT_S
     while (result := ask()) is None:
         if time.monotonic() > deadline:

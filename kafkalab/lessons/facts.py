@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.client.client import KafkaClient
@@ -30,10 +30,8 @@ computed.
 ANSWER_AGE_MAX_S: Final = 0.5
 ANSWER_TIMEOUT_S: Final = 3.0
 
-T = TypeVar("T")
 
-
-class Journal(Generic[T]):
+class Journal[T]:
     """An append-only sequence that can count how many of its first N items match a predicate. Results are cached, so each predicate is
     evaluated only once per item.
     """
@@ -91,7 +89,7 @@ class Facts:
         """The captured client requests, in the order in which they completed."""
         return self.observer.rows.between(0, self.rows_end)
 
-    def ask(self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
+    def ask[T](self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
         """Query the brokers for data that is not available in telemetry. If the brokers do not respond, return the previous result."""
         return self.observer.ask(key, question)
 
@@ -145,7 +143,7 @@ class ClusterObserver:
             rows_end=len(self.rows),
         )
 
-    def ask(self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
+    def ask[T](self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
         """See :meth:`Facts.ask`."""
         if key not in self._asked_s or running_s() - self._asked_s[key] > ANSWER_AGE_MAX_S:
             with suppress(ClientError):

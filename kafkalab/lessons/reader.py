@@ -4,7 +4,7 @@ import difflib
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
@@ -80,8 +80,6 @@ _EXCLUDES: Final = (("test", "Question"), ("test", "steady"))
 _LIKE_A_LABEL: Final = re.compile(r"([A-Za-z]+):")
 _UP_TO_SEMICOLON: Final = re.compile(r"""(?:'[^']*'|"[^"]*"|[^;])+""")
 _START_AGAIN: Final = "start-again"
-
-T = TypeVar("T")
 
 
 class SourceFile(NamedTuple):
@@ -283,7 +281,7 @@ class SectionReader:
 
     # --- the block ---------------------------------------------------------------------------------------
 
-    def values(self, key: str, read: Callable[[str], T]) -> tuple[T, ...]:
+    def values[T](self, key: str, read: Callable[[str], T]) -> tuple[T, ...]:
         """Parse the value of every line that has this key."""
         found = []
         for line, name, text in self._section.entries:
@@ -292,7 +290,7 @@ class SectionReader:
                     found.append(read_typed(text, read))
         return tuple(found)
 
-    def value(self, key: str, read: Callable[[str], T], default: T) -> T:
+    def value[T](self, key: str, read: Callable[[str], T], default: T) -> T:
         """Parse the value of the line that has this key, or return ``default`` if there is no such line."""
         return next(iter(self.values(key, read)), default)
 

@@ -4,7 +4,7 @@ correct, but is parsed differently.
 
 import re
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.texts import translatable
 
@@ -19,8 +19,6 @@ _TYPED: Final = {
 _QUOTED: Final = re.compile("'[^']*'|\"[^\"]*\"")
 _OPENING_QUOTE: Final = re.compile("[\\s=]([\u2018\u201a\u201c\u201e])")
 
-T = TypeVar("T")
-
 
 def check_quotes(order: str) -> None:
     """Check a command for curly quotes.
@@ -31,7 +29,7 @@ def check_quotes(order: str) -> None:
         raise _typographic_error(found[1])
 
 
-def read_typed(text: str, read: Callable[[str], T]) -> T:
+def read_typed[T](text: str, read: Callable[[str], T]) -> T:
     """Parse a line by calling ``read``, and check for typographic characters if that fails.
 
     :raises ValueError: if parsing fails. If the cause is a typographic character such as a curly quote, the message points it out.

@@ -22,7 +22,7 @@ INCOMPLETE: Final = translatable("Partition {partition} was not read completely:
 
 def read_query(
     query: RecordQuery, cancel: threading.Event, progress: Progress, on_wait: OnWait = lambda reason: None
-) -> Generator[ListedRecord, None, None]:
+) -> Generator[ListedRecord]:
     """Yield all matching records, oldest first. Control records and aborted records are excluded. An unreadable partition causes an error
     and is not skipped.
     """

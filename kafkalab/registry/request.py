@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Final
 from uuid import UUID
 
 import msgspec
@@ -15,8 +15,6 @@ from kafkalab.registry.entries import AVRO, LATEST, NUMBER_MAX, Content, Json, w
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.notices import Notice
 from kafkalab.registry.parsing import invalid_schema
-
-T = TypeVar("T")
 
 DEPTH_MAX: Final = 32
 """The maximum JSON nesting depth of a request body. The schema is embedded in the body as a string, so its own nesting does not count."""
@@ -79,7 +77,7 @@ class Request:
         """Whether a boolean query parameter is true. Python clients send the value as ``True``, so that spelling is accepted too."""
         return self.query.get(name, "").lower() == "true"
 
-    def page(self, items: list[T]) -> list[T]:
+    def page[T](self, items: list[T]) -> list[T]:
         """Apply the ``offset`` and ``limit`` parameters to a list."""
         offset, limit = (parse_integer(self.query.get(name) or "0") for name in ("offset", "limit"))
         if offset is None or limit is None:

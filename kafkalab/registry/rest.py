@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from http import HTTPStatus
-from typing import Any, Final, Protocol, TypeVar
+from typing import Any, Final, Protocol
 from urllib.parse import unquote_to_bytes
 
 from kafkalab.registry import settings, subjects
@@ -16,8 +16,6 @@ from kafkalab.registry.schemas import SchemaType
 from kafkalab.registry.state import DEFAULT_CONTEXT
 from kafkalab.registry.store import Store
 
-Handler = TypeVar("Handler", bound=Callable[..., Any])
-
 ROUTES: Final[dict[tuple[str, ...], dict[str, Callable[[RestApi, Request], object]]]] = {}
 """The handlers, keyed by path segments and then by method. A segment in braces is a placeholder."""
 _ALL_CONTEXTS: Final = ":*:"
@@ -29,7 +27,7 @@ class Query(Protocol):
     def multi_items(self) -> Sequence[tuple[str, str]]: ...
 
 
-def _route(method: str, *paths: str) -> Callable[[Handler], Handler]:
+def _route[Handler: Callable[..., Any]](method: str, *paths: str) -> Callable[[Handler], Handler]:
     def add(handler: Handler) -> Handler:
         for path in paths:
             ROUTES.setdefault(tuple(path.strip("/").split("/")), {})[method] = handler

@@ -110,7 +110,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
 
 # Use an old-style hook wrapper, so that the plugin also works with older versions of pytest.
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any]:
     report = (yield).get_result()
     if report.when in ("setup", "call") and report.failed and (used := _labs_of(item)):
         from kafkalab.testing.report import failure_report

@@ -5,11 +5,8 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from http import HTTPStatus
-from typing import TypeVar
 
 from starlette.exceptions import HTTPException
-
-T = TypeVar("T")
 
 
 class CallThreads:
@@ -22,7 +19,7 @@ class CallThreads:
         self._slots = threading.Semaphore(limit)
         self._busy_message = f"{limit} {noun} are already in progress. Try again when one has finished."
 
-    async def run(self, function: Callable[[], T]) -> T:
+    async def run[T](self, function: Callable[[], T]) -> T:
         """Call a function and return its result.
 
         :raises HTTPException: if the limit of concurrent calls has been reached.

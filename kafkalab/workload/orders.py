@@ -78,7 +78,7 @@ class ClientCommands:
     def _send(
         self,
         topic: str,
-        records: Generator[NewRecord, None, None],
+        records: Generator[NewRecord],
         count: int,
         *,
         rate: float = 0,

@@ -12,7 +12,7 @@ from contextlib import closing, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Final, Literal, TypeVar, get_args
+from typing import Final, Literal, get_args
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
@@ -41,7 +41,6 @@ from kafkalab.workload.status import ClientState, DemoClient, WorkloadStatus
 
 _log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 Acks = Literal["0", "1", "all"]
 ACKS: Final[tuple[str, ...]] = get_args(Acks)
 
@@ -75,7 +74,7 @@ class _Run:
         for thread in self.threads:
             thread.program.stopping.set()
 
-    def retry(self, attempt: Callable[[], T]) -> T:
+    def retry[T](self, attempt: Callable[[], T]) -> T:
         """Call ``attempt`` until it succeeds. Raises :class:`Cancelled` if the demo traffic is stopped."""
         while not self.stopping.is_set():
             try:

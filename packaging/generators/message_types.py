@@ -17,23 +17,21 @@ HEAD = """\
 # ruff: noqa
 # fmt: off
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Generic, Protocol, TypeAlias, TypedDict
+from typing import Any, Generic, Protocol, TypedDict, TypeVar
 from uuid import UUID
-
-from typing_extensions import TypeVar
 
 BodyT = TypeVar("BodyT", bound=Mapping[str, Any], default=Any)
 DecodedT = TypeVar("DecodedT", default=Any)
 
 class _Sized(Protocol):
     def __len__(self) -> int: ...
-_Bytes: TypeAlias = bytes | bytearray | memoryview
-_Records: TypeAlias = _Bytes | _Sized
+type _Bytes = bytes | bytearray | memoryview
+type _Records = _Bytes | _Sized
 
 # No value has this type. mypy looks at an argument whose type mentions a callable only after the other arguments, so it
 # checks a dict display against the body of the API key instead of inferring a type from the display.
 class _Later(Mapping[str, Any], Generic[DecodedT]): ...  # type: ignore[misc]
-BodyFor: TypeAlias = BodyT | _Later[Callable[[BodyT], None]]
+type BodyFor[BodyT: Mapping[str, Any] = Any] = BodyT | _Later[Callable[[BodyT], None]]
 
 class Api(ApiKey, Generic[BodyT, DecodedT]): ...
 

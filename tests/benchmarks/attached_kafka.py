@@ -111,7 +111,7 @@ def _process(target: Any, *arguments: Any) -> Iterator[None]:
         process.join()
 
 
-def _watch(user: User, name: str, seconds: float, counts: Any) -> Generator[Condition, None, None]:
+def _watch(user: User, name: str, seconds: float, counts: Any) -> Generator[Condition]:
     settled_s = time.monotonic() + 3
     yield lambda: time.monotonic() > settled_s
     before = sum(counts)

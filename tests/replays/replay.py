@@ -4,7 +4,7 @@ import math
 from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence
 from operator import itemgetter
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 from unittest.mock import patch
 
 from kafkalab.analysis.applications import tracker
@@ -26,8 +26,6 @@ from tests.conformance.status.run import Sample, sample_of
 from tests.replays.run_file import RecordedRun, Subject
 
 INPUTS: Final = ("requests", "events", "gauges", "ledger")
-
-T = TypeVar("T")
 
 
 class PolledSample(NamedTuple):
@@ -69,7 +67,7 @@ def examined_rounds(examiner: Examiner, run: RecordedRun, delayed: str = "") -> 
         yield frame.at_ms
 
 
-def _late(items: Sequence[T], nothing: T, *, is_late: bool) -> Sequence[T]:
+def _late[T](items: Sequence[T], nothing: T, *, is_late: bool) -> Sequence[T]:
     return [nothing, *items[:-1]] if is_late else items
 
 

@@ -5,13 +5,11 @@ import re
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Final, TypeVar
+from typing import Final
 
 import psutil
 
 from tests.support.thorough import thorough
-
-T = TypeVar("T")
 
 RUNS: Final = [(1, 1), thorough(2, 20), thorough(3, 20)]
 """Each run is a (seed, multiplier) pair. The multiplier scales the number of inputs that a test generates."""
@@ -62,7 +60,7 @@ def mutated_bytes(rng: random.Random, data: bytes) -> bytes:
     return head + rng.choice((rng.randbytes(1) + tail[1:], integer + tail[4:], tail[: rng.randint(1, 12)] * 1_500 + tail, b""))
 
 
-def fuzz(read: Callable[[T], object], inputs: Sequence[T], rejection: type[Exception]) -> None:
+def fuzz[T](read: Callable[[T], object], inputs: Sequence[T], rejection: type[Exception]) -> None:
     """Check that each input is either parsed or rejected with a message, without exceeding the memory limit. Both outcomes must occur at
     least once.
     """

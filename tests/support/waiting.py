@@ -2,17 +2,15 @@
 
 import time
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from confluent_kafka import KafkaException
 
 WAIT_S: Final = 60.0
 LOOK_S: Final = 0.02
 
-Answer = TypeVar("Answer")
 
-
-def wait_for(ask: Callable[[], Answer | None], what: str, timeout: float = WAIT_S) -> Answer:
+def wait_for[Answer](ask: Callable[[], Answer | None], what: str, timeout: float = WAIT_S) -> Answer:
     """Poll until the result is neither None nor False. Also retry if a node is not ready or closes the connection."""
     deadline = time.monotonic() + timeout
     problem = ""

@@ -5,7 +5,7 @@ from collections import Counter, deque
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
-from typing import Final, Literal, NamedTuple, TypeVar
+from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.applications.links import Link
 from kafkalab.analysis.applications.measured import FailedSends, LastPoll, PollEvidence, Polling
@@ -29,9 +29,6 @@ from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
 from kafkalab.engine.telemetry.runs import OutputLine
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zstandard"}
 """The compression codecs that require an additional package in some client libraries. Every library supports gzip."""
@@ -88,7 +85,7 @@ class Recovery:
     """Whether its next record for a partition was created long after the failover."""
 
 
-def entry(table: dict[K, V], key: K, create: Callable[[], V], limit: int = ENTRIES_MAX) -> V:
+def entry[K, V](table: dict[K, V], key: K, create: Callable[[], V], limit: int = ENTRIES_MAX) -> V:
     """Return an entry from a table, creating the entry if necessary. If the table is full, the least recently used entry is evicted."""
     value = table[key] = table.pop(key) if key in table else create()
     if len(table) > limit:

@@ -1,14 +1,12 @@
 """The rules that judge both local applications and the groups of an attached cluster. A caller with less evidence passes in less."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Rhythm, Wait
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import Status
 from kafkalab.engine.telemetry.group_statuses import GroupCondition
-
-T = TypeVar("T")
 
 _BY_URGENCY: Final[Sequence[Status | GroupCondition]] = (
     "failing",
@@ -69,7 +67,7 @@ class Clues(NamedTuple):
     is_committed: bool = False
 
 
-def main_suspect(candidates: Iterable[T], clues_of: Callable[[T], Clues]) -> T:
+def main_suspect[T](candidates: Iterable[T], clues_of: Callable[[T], Clues]) -> T:
     """Choose the partition with an unusual record, or else the one whose records have waited longest."""
 
     def rank(candidate: T) -> tuple[float, ...]:

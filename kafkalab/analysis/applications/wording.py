@@ -4,7 +4,7 @@ Elapsed times are rounded coarsely. Otherwise, the summary would keep changing e
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.analysis.applications.failures import failure_parts, refetch_parts
 from kafkalab.analysis.applications.progress import Role
@@ -17,8 +17,6 @@ from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.applications import TopicWrites
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_streams_topic
-
-T = TypeVar("T")
 
 LINES_PER_SECTION_MAX: Final = 4
 PARTITIONS_LISTED_MAX: Final = 3
@@ -75,7 +73,7 @@ def skipped_sentence(topic: str, group: str, count: int) -> str:
     return text.format(topic=topic, group=group, count=count)
 
 
-def _shortened(items: Sequence[T], line_of: Callable[[T], str] = str) -> list[str]:
+def _shortened[T](items: Sequence[T], line_of: Callable[[T], str] = str) -> list[str]:
     """Word only the items that are shown. A test suite has hundreds of groups and topics."""
     omitted = len(items) - LINES_PER_SECTION_MAX
     if omitted <= 1:

@@ -1,10 +1,7 @@
 """A size-limited dictionary that holds the state of a diagnostic check."""
 
 from collections import OrderedDict
-from typing import Final, TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
+from typing import Final
 
 ENTRIES_MAX: Final = 2_000
 CLIENTS_MAX: Final = 1_000
@@ -12,7 +9,7 @@ CLIENTS_MAX: Final = 1_000
 FINDINGS_PER_KIND_MAX: Final = 50
 
 
-class Recent(OrderedDict[K, V]):
+class Recent[K, V](OrderedDict[K, V]):
     """A bounded dict that evicts the least recently written entry when it is full."""
 
     def __init__(self, limit: int = ENTRIES_MAX) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from kafkalab.engine.telemetry import ledger_reports as reports
 from kafkalab.engine.telemetry import levels as lv
@@ -18,8 +18,6 @@ from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.engine.telemetry.share import InFlightLevel, Setback
-
-T = TypeVar("T")
 
 TIMESTAMP_FIELDS: Final[Mapping[type, tuple[str, ...]]] = {
     # Inputs
@@ -61,7 +59,7 @@ _EVENT_FIELDS: Final = ("at_ms",)
 _WRITTEN_RUN_SIZE: Final = 3
 
 
-def with_times(value: T, convert: Callable[[float], float]) -> T:
+def with_times[T](value: T, convert: Callable[[float], float]) -> T:
     """Return a value with each of its timestamps converted. Timestamps of 0 and less mean that the time is unknown, and stay."""
     converted: T = _converted(value, convert)
     return converted

@@ -3,7 +3,7 @@
 import difflib
 import math
 from collections.abc import Hashable, Iterator, Mapping
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.analysis.applications.consumers import REBALANCING
 from kafkalab.analysis.applications.faults import AFTERMATH_MS
@@ -34,11 +34,8 @@ from kafkalab.engine.telemetry.view import LevelChanges, LevelView
 
 CONNECTIONS_MAX: Final = 20_000
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-def _store(table: dict[K, V], key: K, value: V | None) -> None:
+def _store[K, V](table: dict[K, V], key: K, value: V | None) -> None:
     if value is None:
         table.pop(key, None)
     else:

@@ -5,7 +5,7 @@ The ledger processes reports from the brokers. It has no clock, and takes the cu
 
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.analysis.ledger.lineage import Lineage
 from kafkalab.analysis.ledger.passages import Passage
@@ -50,7 +50,6 @@ ENTRIES_REPORTED_MAX: Final = 100
 DELETED_TOPICS_MAX: Final = 10_000
 
 LedgerLevels = dict[LedgerKey | LedgerEntriesKey, LedgerLevel | LedgerEntriesLevel | None]
-_Fact = TypeVar("_Fact", WrittenRuns, Attempt, Rejection)
 
 
 class _PartitionLedger:
@@ -255,7 +254,7 @@ class Ledger:
             partition.writes.settle()
         self._final_totals.append(FinalTotals(topic.name, topic.totals.level(len(topic.partitions))))
 
-    def _register_writer(self, fact: _Fact) -> _Fact:
+    def _register_writer[Fact: (WrittenRuns, Attempt, Rejection)](self, fact: Fact) -> Fact:
         writers = self._topics[fact.place.topic_id].writers
         if Writer.of(fact) not in writers and len(writers) >= CLIENT_IDS_MAX:
             return fact._replace(client_id=OTHER_CLIENTS, application=OTHER_CLIENTS)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from math import inf
 from operator import attrgetter
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from kafkalab.analysis.requests.commits import COMMIT_APIS, TransactionEnd, commits_in, ends_in, settled
 from kafkalab.analysis.requests.history import RequestHistory, merged
@@ -23,14 +23,12 @@ ROWS_KEPT: Final = 1_000
 """The number of requests of each kind (produce, fetch and commit) to keep while watching a live cluster."""
 _KINDS: Final = frozenset({TROUBLE_KIND, ApiKey.END_TXN, *COMMIT_APIS, *apis_with(ApiRole.WRITE, ApiRole.READ)})
 
-T = TypeVar("T", Write, Read, Commit, TransactionEnd)
-
 
 def raw_content(record: Record) -> Content:
     return Content(record.key and record.key[:KEY_BYTES_MAX], record.value and record.value[:VALUE_BYTES_MAX])
 
 
-class _Requests(Generic[T]):
+class _Requests[T: (Write, Read, Commit, TransactionEnd)]:
     """The captured requests of one kind, with a cache of the data decoded from them."""
 
     def __init__(self, topic: str, decode: Callable[[Row, str], Iterator[T]]) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from itertools import takewhile
 from math import inf
 from operator import attrgetter
-from typing import Final, TypeVar, cast
+from typing import Final, cast
 
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, SettingsChanged, TopicDeleted
 
@@ -16,7 +16,6 @@ DELETED_KEPT_MS: Final = 900_000
 EXPIRY_INTERVAL_MS: Final = 180_000
 """Expired events are removed together, at most this often."""
 
-E = TypeVar("E", bound=Event)
 
 _WRITING: Final = threading.Lock()
 """Shared by all histories, so that they can be pickled."""
@@ -58,18 +57,18 @@ class EventHistory:
         """The events of all classes, oldest first."""
         return sorted((event for kept in list(self._events.values()) for event in list(kept)), key=attrgetter("at_ms"))
 
-    def find(self, kind: type[E], since_ms: float = -inf, until_ms: float = inf, where: Callable[[E], object] = bool) -> list[E]:
+    def find[E: Event](self, kind: type[E], since_ms: float = -inf, until_ms: float = inf, where: Callable[[E], object] = bool) -> list[E]:
         """The events of a class within an inclusive time range, oldest first."""
         kept = cast("list[E]", list(self._events.get(kind, ())))
         return sorted((event for event in kept if since_ms <= event.at_ms <= until_ms and where(event)), key=attrgetter("at_ms"))
 
-    def recent(self, kind: type[E], since_ms: float, until_ms: float) -> list[E]:
+    def recent[E: Event](self, kind: type[E], since_ms: float, until_ms: float) -> list[E]:
         """Like :meth:`find`, but newest first. It stops at the first older event, so its cost does not grow with the history."""
         with _WRITING:
             newer = takewhile(lambda event: event.at_ms >= since_ms, reversed(self._events.get(kind, ())))
             return cast("list[E]", [event for event in newer if event.at_ms <= until_ms])
 
-    def latest(self, kind: type[E], until_ms: float = inf, where: Callable[[E], object] = bool) -> E | None:
+    def latest[E: Event](self, kind: type[E], until_ms: float = inf, where: Callable[[E], object] = bool) -> E | None:
         """Return the newest event of a class at or before ``until_ms``."""
         return next(reversed(self.find(kind, -inf, until_ms, where)), None)
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.analysis.why.chain import Chain, ChainStep, Thing
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults, obstacles
-from kafkalab.analysis.why.history import E, EventHistory
+from kafkalab.analysis.why.history import EventHistory
 from kafkalab.analysis.why.zookeeper import succession
 from kafkalab.analysis.wording import words_of
 from kafkalab.analysis.wording.faults import cut_off
@@ -17,6 +17,7 @@ from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import zookeeper as zk
+from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
@@ -351,7 +352,7 @@ class Tracer:
             self.add(ChainStep(event.at_ms, headline, (say.message(event.removal),), thing, event))
 
 
-def _ends(events: list[E]) -> list[E]:
+def _ends[E: Event](events: list[E]) -> list[E]:
     """Shorten a long list of events by dropping the middle."""
     each = STEPS_MAX // 4
     return events if len(events) <= 2 * each else [*events[:each], *events[-each:]]

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Generic, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
 from kafkalab.engine.common.endpoints import Address
@@ -175,7 +175,7 @@ class Quota(Protocol):
     def mutate(self, partitions: int, *, may_refuse: bool) -> None: ...
 
 
-class RequestContext(Generic[BodyT]):
+class RequestContext[BodyT: Mapping[str, Any] = Any]:
     """The context of one request. Complete it with exactly one call to a ``respond`` method or to :meth:`close`."""
 
     __slots__ = (
@@ -259,4 +259,4 @@ class RequestContext(Generic[BodyT]):
         self.channel.close(reason, detail)
 
 
-Respond = Callable[[BodyT], None]
+type Respond[BodyT = Any] = Callable[[BodyT], None]

@@ -25,7 +25,7 @@ delay gives it time to respond with NOT_CONTROLLER.
 FORWARD_TIMEOUT_MS: Final = 30_000.0
 FRAME_SIZE_BYTES: Final = 4
 
-OnResponse = Callable[[DecodedT | None], None]
+type OnResponse[DecodedT = Any] = Callable[[DecodedT | None], None]
 
 
 class LeaderSource(Protocol):

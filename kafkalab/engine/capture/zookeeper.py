@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from kafkalab.engine.capture.field_nodes import FieldNode, local_time, shown_value
 from kafkalab.engine.capture.fields import HIDDEN, MessageFields
@@ -14,8 +14,6 @@ from kafkalab.engine.zookeeper.ensemble import wire
 from kafkalab.engine.zookeeper.ensemble.masking import secret_ranges
 from kafkalab.engine.zookeeper.ensemble.wire import JuteReader, OpCode, ZkCode, ZkMalformed, ZkReply, ZkRequest
 from kafkalab.engine.zookeeper.znodes.paths import is_kafka_metadata
-
-T = TypeVar("T")
 
 KEPT_BYTES_MAX: Final = 65_536
 PATHS_KEPT_MAX: Final = 32
@@ -190,7 +188,7 @@ class ZkMessage(JuteReader):
     def reply(self, op: int) -> ZkReply:
         return self._node(_operation_name(op), lambda: JuteReader.reply(self, op))
 
-    def _node(self, name: str, read: Callable[[], T]) -> T:
+    def _node[T](self, name: str, read: Callable[[], T]) -> T:
         """Read a value, and add a node with its byte range to the field tree.
 
         Any values read by nested calls become children of the new node. They stay in the tree even if the enclosing value is truncated.

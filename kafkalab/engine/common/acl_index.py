@@ -2,14 +2,11 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import Generic, TypeVar
 
 from kafkalab.engine.common.acls import WILDCARD, Acl, AclAction, AclFilter, PatternType, Permission, ResourceType
 
-Id = TypeVar("Id")
 
-
-class AclIndex(Generic[Id]):
+class AclIndex[Id]:
     """An index of ACL entries and their ids."""
 
     def __init__(self) -> None:

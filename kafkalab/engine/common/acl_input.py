@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from ipaddress import ip_address
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.acls import (
     CLUSTER_NAME,
@@ -18,7 +18,6 @@ from kafkalab.engine.common.acls import (
 )
 from kafkalab.engine.common.texts import translatable
 
-Code = TypeVar("Code", AclOperation, ResourceType)
 TEXT_BYTES_MAX: Final = 32_767
 
 
@@ -70,7 +69,7 @@ def checked(acl: Acl) -> Acl:
     return acl
 
 
-def _parse_code(codes: Iterable[Code], word: str) -> Code:
+def _parse_code[Code: (AclOperation, ResourceType)](codes: Iterable[Code], word: str) -> Code:
     known = {code.word.lower(): code for code in codes}
     try:
         return known[word.lower().replace("_", "").replace("-", "")]

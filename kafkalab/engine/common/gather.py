@@ -2,13 +2,9 @@
 
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import TypeVar
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
-def gather(keys: Iterable[K], start: Callable[[K, Callable[[V], None]], None], on_done: Callable[[dict[K, V]], None]) -> None:
+def gather[K, V](keys: Iterable[K], start: Callable[[K, Callable[[V], None]], None], on_done: Callable[[dict[K, V]], None]) -> None:
     """Start an asynchronous operation for each distinct key by calling ``start(key, callback)``.
 
     Once all operations have completed, ``on_done`` receives their results in key order. This can happen before ``gather`` returns.

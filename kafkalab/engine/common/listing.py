@@ -1,12 +1,9 @@
 """A list that says whether it was cut off."""
 
 from collections.abc import Iterable
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-class Listing(list[T]):
+class Listing[T](list[T]):
     """A query's result, from which items may be missing because a size limit was reached."""
 
     def __init__(self, items: Iterable[T] = (), notice: str = "", remark: str = "") -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, Generic
+from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicIdPartition
@@ -14,13 +14,13 @@ RECORDS_PER_REQUEST_MAX: Final = 10_000
 TOO_MANY_RECORDS: Final = "Unable to perform excessively large batch operation."
 
 Body = Mapping[str, Any]
-Respond = Callable[[BodyT], None]
+type Respond[BodyT = Any] = Callable[[BodyT], None]
 Prepare = Callable[[Callable[[], None]], None]
 """Asynchronously fetches the data that a controller operation needs, and then invokes the given callback."""
 
 
 @dataclass(slots=True, kw_only=True)
-class Plan(Generic[BodyT]):
+class Plan[BodyT = Any]:
     """The records that an operation writes, and the response to send once they are committed."""
 
     response: BodyT | None = None

@@ -15,7 +15,7 @@ are then processed by :mod:`~kafkalab.engine.coordinator.writes`.
 
 import logging
 from collections.abc import Callable, Mapping
-from typing import Final, Generic, Protocol, TypeVar
+from typing import Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.holds import Holds
@@ -38,14 +38,12 @@ STALL_CHECK_MS: Final = 1_000
 prevents loading from finishing.
 """
 
-S = TypeVar("S", bound=CoordinatorShard)
-
 
 class CoordinatorLog(ReadableLog, WritableLog, Protocol):
     """The part of the replica manager that coordinators use."""
 
 
-class CoordinatorRuntime(Generic[S]):
+class CoordinatorRuntime[S: CoordinatorShard]:
     """Manages a coordinator's shards on this broker."""
 
     def __init__(

@@ -10,7 +10,7 @@ import uuid
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from kafkalab.engine.common.config import CLIENT_METRICS_CONFIGS, GROUP_CONFIGS
 from kafkalab.engine.common.config.topic_definitions import ZOOKEEPER_TOPIC_CONFIGS
@@ -82,7 +82,6 @@ _NO_CONFIGS: Final[Mapping[str, str]] = MappingProxyType({})
 _KNOWN_CONFIGS: Final[Mapping[int, Collection[str]]] = MappingProxyType(
     {CONFIG_TOPIC: ZOOKEEPER_TOPIC_CONFIGS, CONFIG_CLIENT_METRICS: CLIENT_METRICS_CONFIGS, CONFIG_GROUP: GROUP_CONFIGS}
 )
-_Key = TypeVar("_Key")
 _new_tuple = tuple.__new__
 
 
@@ -526,7 +525,7 @@ class MetadataImage:
                 self._replicas_of[broker_id].discard((topic.topic_id, partition_id))
 
 
-def changed_keys(old: Mapping[_Key, object], new: Mapping[_Key, object]) -> list[_Key]:
+def changed_keys[Key](old: Mapping[Key, object], new: Mapping[Key, object]) -> list[Key]:
     """Return the keys that were added, changed or removed. Added and changed keys come first, in the same order as in ``new``, followed by
     the removed keys.
     """

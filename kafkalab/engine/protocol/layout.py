@@ -10,7 +10,7 @@ from dataclasses import MISSING, Field, dataclass, field, fields, is_dataclass, 
 from datetime import datetime, timedelta
 from enum import IntEnum
 from functools import cache
-from types import EllipsisType, NoneType, UnionType
+from types import EllipsisType, NoneType
 from typing import Any, Final, Union, get_args, get_origin
 
 Schema = Any
@@ -149,7 +149,7 @@ def _entity_of(declared: Field[Any]) -> Schema | None:
 
 
 def _without_none(kind: Any) -> tuple[Any, bool]:
-    if get_origin(kind) not in (UnionType, Union):
+    if get_origin(kind) is not Union:
         return kind, False
     return next(argument for argument in get_args(kind) if argument is not NoneType), True
 

@@ -6,7 +6,7 @@ value is a tombstone. Every length is checked, because data from disk or from ot
 
 import struct
 from collections.abc import Mapping
-from typing import ClassVar, Final, TypeVar
+from typing import ClassVar, Final
 
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.protocol.compiler import compile_reader, compile_writer, read_with, write_with
@@ -39,7 +39,6 @@ class RecordValue(ByFields):
 
 RecordTypes = Mapping[int, tuple[type[RecordKey], type[RecordValue]]]
 """Maps each record type to its key class and value class."""
-_Value = TypeVar("_Value", bound=RecordValue)
 
 
 class UnknownRecordType(DecodeError):
@@ -113,12 +112,12 @@ def decode_key(types: RecordTypes, key: bytes | None) -> RecordKey:
     return decoded
 
 
-def decode_value(kind: type[_Value], value: bytes) -> _Value:
+def decode_value[Value: RecordValue](kind: type[Value], value: bytes) -> Value:
     """Decode a record's value, in any known version.
 
     :raises DecodeError: when the bytes are not a valid value.
     """
-    decoded: _Value = read_with(compile_reader(value_layout(kind, leading_int16(value))), value, _INT16.size)[0]
+    decoded: Value = read_with(compile_reader(value_layout(kind, leading_int16(value))), value, _INT16.size)[0]
     return decoded
 
 

@@ -7,7 +7,7 @@ advances, the last voter set before the new start offset is kept.
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
-from typing import Final, Generic, Protocol, TypeVar
+from typing import Final, Protocol
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import ZERO_UUID
@@ -27,8 +27,6 @@ READ_BYTES_MAX: Final = 1_048_576
 BOOTSTRAP_OFFSET: Final = -1
 """The offset assigned to the initial voters from the bootstrap snapshot. It precedes every log offset."""
 
-_T = TypeVar("_T")
-
 
 class ReadableMetadataLog(Protocol):
     """The log interface needed to read the voter history."""
@@ -42,29 +40,29 @@ class ReadableMetadataLog(Protocol):
     def read(self, offset: int, max_bytes: int, *, max_offset: int | None = None) -> bytes: ...
 
 
-class OffsetHistory(Generic[_T]):
+class OffsetHistory[T]:
     """A history of values, sorted by the offset at which each value takes effect."""
 
     __slots__ = ("_offsets", "_values")
 
     def __init__(self) -> None:
         self._offsets: list[int] = []
-        self._values: list[_T] = []
+        self._values: list[T] = []
 
-    def add(self, offset: int, value: _T) -> None:
+    def add(self, offset: int, value: T) -> None:
         assert not self._offsets or offset > self._offsets[-1], "history goes forward"
         self._offsets.append(offset)
         self._values.append(value)
 
     @property
-    def last(self) -> tuple[int, _T] | None:
+    def last(self) -> tuple[int, T] | None:
         return (self._offsets[-1], self._values[-1]) if self._offsets else None
 
-    def at_or_before(self, offset: int) -> _T | None:
+    def at_or_before(self, offset: int) -> T | None:
         index = bisect_right(self._offsets, offset)
         return self._values[index - 1] if index else None
 
-    def from_offset(self, offset: int) -> list[_T]:
+    def from_offset(self, offset: int) -> list[T]:
         """Return the value in effect at ``offset``, followed by all later values."""
         return self._values[max(0, bisect_right(self._offsets, offset) - 1) :]
 

@@ -7,7 +7,7 @@ broker loses leadership. A timer enforces the request's deadline. Each request g
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Protocol, TypeAlias
+from typing import TYPE_CHECKING, Protocol
 
 from kafkalab.engine.common.errors import Errors
 
@@ -26,7 +26,7 @@ class NamedPartition(Protocol):
     topic_partition: TopicPartition
 
 
-StoredBatch: TypeAlias = "tuple[NamedPartition, int, int, AppendInfo, bytes, float]"
+type StoredBatch = tuple[NamedPartition, int, int, AppendInfo, bytes, float]
 """An appended client batch: (partition, leader epoch, acks, offsets, original bytes, monotonic time). A plain tuple is used for speed."""
 
 

@@ -2,12 +2,12 @@
 
 import uuid
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchResponse
 
-PartitionResponse: TypeAlias = "FetchResponse.Partition.Body"
+type PartitionResponse = FetchResponse.Partition.Body
 """The entry for one partition in a fetch response. The field names match the protocol schema."""
 
 

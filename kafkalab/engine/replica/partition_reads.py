@@ -1,6 +1,6 @@
 """Per-partition fetch handling: updates follower positions and reads records."""
 
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.record.cutting import cut_batch
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 
-ReadPartition: TypeAlias = "Callable[[HostedPartition, FetchOperation, FetchItem, int, bool], PartitionResponse | None]"
+type ReadPartition = Callable[[HostedPartition, FetchOperation, FetchItem, int, bool], PartitionResponse | None]
 """A function like :func:`read`."""
 
 # Result codes that indicate whether a partition has anything to include in a fetch response.

@@ -10,14 +10,12 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from types import MappingProxyType
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 from urllib.parse import urlsplit
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.text_files import decode_text
 from kafkalab.engine.common.words import split_java_options
-
-T = TypeVar("T")
 
 JAAS_CONFIG: Final = "sasl.jaas.config"
 _JAAS_OPTION: Final = "-Djava.security.auth.login.config="
@@ -161,7 +159,7 @@ def _unescaped(escape: re.Match[str]) -> str:
     return chr(int(escape["octal"], 8)) if escape["octal"] else _ESCAPES.get(escape[0][1], escape[0][1])
 
 
-def _read(text: str, source: str, read: Callable[[_JaasReader], T]) -> T:
+def _read[T](text: str, source: str, read: Callable[[_JaasReader], T]) -> T:
     try:
         return read(_JaasReader(text, source, _JAVA))
     except ConfigError:

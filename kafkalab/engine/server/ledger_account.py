@@ -11,7 +11,7 @@ from bisect import bisect_right
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from operator import itemgetter
-from typing import Any, Final, Protocol, TypeAlias
+from typing import Any, Final, Protocol
 
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -70,7 +70,7 @@ _PRODUCE: Final = ApiKey.PRODUCE
 _FETCH: Final = ApiKey.FETCH
 _ProduceResponse = tuple[int, int, float, Sequence[ProduceResult]]
 """A tracked Produce response, as a tuple of (end position in the output stream, request number, timestamp, produce results)."""
-_FetchResults: TypeAlias = "tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]"
+type _FetchResults = tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]
 _Fetched = tuple[int, float, HostedPartition, int, int, int, Sequence[tuple[int, int]] | None]
 """One partition's fetch result, as recorded for the ledger: (position in the connection's output stream, timestamp, partition, leader
 epoch, start offset, end offset, known offset gaps).

@@ -1,7 +1,7 @@
 """Collects a broker's produce and fetch activity, and sends it to the ledger twice a second. Nothing is sent while there are no changes."""
 
 from collections.abc import Callable, Collection, Iterable
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.common.time import Alarm
@@ -18,8 +18,6 @@ from kafkalab.engine.telemetry.ledger_reports import Attempt, Given, GroupOffset
 from kafkalab.engine.telemetry.levels import until_sample_ms
 
 REPORT_INTERVAL_MS: Final = 500.0
-
-_Fact = TypeVar("_Fact", WrittenRuns, Attempt, Rejection, Given, GroupOffset)
 
 
 class LedgerReporter(ReportDraft):
@@ -55,7 +53,7 @@ class LedgerReporter(ReportDraft):
     def identified(self, provisional_instance: str, identity: ClientIdentity) -> None:
         """Attribute a connection's unreported activity to its application."""
 
-        def corrected(fact: _Fact) -> _Fact:
+        def corrected[Fact: (WrittenRuns, Attempt, Rejection, Given, GroupOffset)](fact: Fact) -> Fact:
             is_provisional = fact.instance == provisional_instance
             return fact._replace(application=identity.application, instance=identity.instance) if is_provisional else fact
 

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.server.machine import Machine
 from kafkalab.engine.server.node import KafkaNode
@@ -12,7 +12,7 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 if TYPE_CHECKING:
     from kafkalab.engine.server.zookeeper.node import ZooKeeperNode
 
-AnyNode: TypeAlias = "KafkaNode | ZooKeeperNode"
+type AnyNode = KafkaNode | ZooKeeperNode
 
 
 def new_node(

@@ -4,10 +4,7 @@ Keys are named tuples, which cannot have base classes or class attributes, so ea
 """
 
 from enum import Enum, auto
-from typing import Any, Generic, NamedTuple, Protocol, TypeVar
-
-K_co = TypeVar("K_co", covariant=True)
-V_co = TypeVar("V_co", covariant=True)
+from typing import Any, NamedTuple, Protocol
 
 
 class Lifetime(Enum):
@@ -30,23 +27,23 @@ class Lifetime(Enum):
     """The value is kept after the node that reported it exits, because it describes stored data or past activity."""
 
 
-class KeySpec(NamedTuple, Generic[V_co]):
+class KeySpec[V](NamedTuple):
     """Declares the type and lifetime of the telemetry values stored under one key class."""
 
-    value_type: type[V_co]
+    value_type: type[V]
     lifetime: Lifetime
     is_counter: bool = False  # True if the value changes on every heartbeat; readers do not need to be woken up for such changes
 
 
-class TypedKey(Protocol[V_co]):
+class TypedKey[V](Protocol):
     """A telemetry key that lets a type checker infer the type of the associated value."""
 
-    def spec(self) -> KeySpec[V_co]: ...
+    def spec(self) -> KeySpec[V]: ...
 
 
-class KeyClass(Protocol[K_co, V_co]):
+class KeyClass[K, V](Protocol):
     """A key class from which a type checker can infer the key and value types."""
 
-    def __call__(self, *args: Any, **kwargs: Any) -> K_co: ...
+    def __call__(self, *args: Any, **kwargs: Any) -> K: ...
 
-    def spec(self) -> KeySpec[V_co]: ...
+    def spec(self) -> KeySpec[V]: ...

@@ -13,7 +13,7 @@ from collections import deque
 from collections.abc import Iterable, Mapping, Sequence
 from enum import StrEnum
 from itertools import islice, takewhile
-from typing import ClassVar, Final, NamedTuple, TypeVar
+from typing import ClassVar, Final, NamedTuple
 from weakref import WeakSet
 
 from kafkalab.engine.telemetry.ledger import FetchMatch
@@ -51,8 +51,6 @@ For all other capture entries, the kind is an API key, ``TROUBLE_KIND`` or ``CON
 """
 TROUBLE_KIND: Final = -2
 CONNECTION_KIND: Final = -3
-
-_Name = TypeVar("_Name")
 
 
 class Delivery(StrEnum):
@@ -165,7 +163,7 @@ def size_of(chunks: Iterable[RowChunk]) -> int:
     return sum(len(chunk.packed) + CHUNK_OVERHEAD_BYTES for chunk in chunks)
 
 
-def add_topic_name(names: dict[uuid.UUID, _Name], topic_id: uuid.UUID, name: _Name) -> None:
+def add_topic_name[Name](names: dict[uuid.UUID, Name], topic_id: uuid.UUID, name: Name) -> None:
     """Make a topic the newest entry in a table of names, and drop the oldest entry if the table is full."""
     names.pop(topic_id, None)
     names[topic_id] = name

@@ -4,7 +4,7 @@ Only a runner knows its program's variables, but another process may save the ou
 reads the values from the marked text. A value that was never printed stays in the runner.
 """
 
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import MarkedField, PrintedException, SecretMark, StackSample
@@ -13,10 +13,9 @@ from kafkalab.engine.telemetry.runs import OutputLine
 MARKS_MAX: Final = 100
 
 Printed = OutputLine | PrintedException | StackSample
-P = TypeVar("P", OutputLine, PrintedException, StackSample)
 
 
-def marked(printed: P, secrets: KnownSecrets) -> P:
+def marked[P: (OutputLine, PrintedException, StackSample)](printed: P, secrets: KnownSecrets) -> P:
     """Add a mark for the first occurrence of each secret."""
     marks: dict[str, SecretMark] = {}
     for field, text in _texts_of(printed).items():

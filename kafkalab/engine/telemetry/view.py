@@ -1,13 +1,10 @@
 """Typed read access to telemetry gauges. Each key class declares the type of its values."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from kafkalab.engine.telemetry.keys import KeyClass, TypedKey
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, ReplicaKey, ReplicaLevel
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
 class LevelView:
@@ -18,11 +15,11 @@ class LevelView:
     def __init__(self, levels: Mapping[LevelKey, Level]) -> None:
         self._levels: Mapping[Any, Any] = levels
 
-    def get(self, key: TypedKey[V]) -> V | None:
+    def get[V](self, key: TypedKey[V]) -> V | None:
         """Return the latest value for a telemetry key, or None if no value is being reported."""
         return self._levels.get(key)
 
-    def of(self, key_class: KeyClass[K, V]) -> dict[K, V]:
+    def of[K, V](self, key_class: KeyClass[K, V]) -> dict[K, V]:
         """Return all telemetry values whose key has the given type. This requires a full scan."""
         return {key: level for key, level in self._levels.items() if key.__class__ is key_class}
 
@@ -45,7 +42,7 @@ class LevelChanges:
         for key, level in changed.items():
             self._by_class.setdefault(type(key), []).append((key, level))
 
-    def of(self, key_class: KeyClass[K, V]) -> Sequence[tuple[K, V | None]]:
+    def of[K, V](self, key_class: KeyClass[K, V]) -> Sequence[tuple[K, V | None]]:
         """Return the changed gauges whose keys have the given type, as (key, value) pairs. A value of None means that the gauge was
         removed.
         """

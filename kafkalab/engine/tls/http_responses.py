@@ -5,12 +5,10 @@ from collections.abc import Callable, Iterator
 from email.utils import parsedate_to_datetime
 from http import HTTPStatus
 from http.client import HTTPResponse, IncompleteRead
-from typing import Final, TypeVar
+from typing import Final
 from urllib.error import HTTPError
 
 from kafkalab.engine.common.texts import translatable
-
-T = TypeVar("T")
 
 BUSY_STATUSES: Final = frozenset({HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE})
 RETRIES_MAX: Final = 3
@@ -50,7 +48,7 @@ def body_chunks(response: HTTPResponse) -> Iterator[bytes]:
         raise TruncatedResponse(received)
 
 
-def retry_while_busy(request: Callable[[], T], wait_max_s: float, sleep: Callable[[float], object] = time.sleep) -> T:
+def retry_while_busy[T](request: Callable[[], T], wait_max_s: float, sleep: Callable[[float], object] = time.sleep) -> T:
     """Retry a request that fails with status 429 or 503, waiting at most ``wait_max_s`` in total.
 
     :raises HTTPError: the error from the last attempt. Its response is already closed.

@@ -1,15 +1,12 @@
 """Tracks which broker coordinates each group or transactional ID, from the lists that the brokers return."""
 
 from collections.abc import Callable, Collection, Mapping
-from typing import Generic, TypeVar
 
 from kafkalab.lab.attached.readings import Subjects
 from kafkalab.lab.attached.survey import BrokerSurvey
 
-EntryT = TypeVar("EntryT")
 
-
-class Directory(Generic[EntryT]):
+class Directory[EntryT]:
     """The entries that each broker has listed.
 
     Brokers are asked at different times. An entry that its broker no longer lists may have moved, so it counts as deleted only after every

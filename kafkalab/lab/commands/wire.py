@@ -5,7 +5,7 @@ The Kafka client is imported lazily to keep startup fast, because the app import
 
 import time
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Annotated, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -15,7 +15,6 @@ from kafkalab.lab.errors import HostError, InvalidArgument
 if TYPE_CHECKING:
     from kafkalab.lab.admin import AdminClient
 
-T = TypeVar("T")
 LogEnd = Annotated[str, ("earliest", "latest")]
 
 TIMEOUT_S: Final = 30.0
@@ -202,7 +201,7 @@ def _brokers(value: Any) -> list[int]:
     return [_non_negative_int(broker) for broker in (value.split(",") if isinstance(value, str) else value)]
 
 
-def _by_partition(given: Settings, read: Callable[[Any], T], example: str) -> dict[TopicPartition, T]:
+def _by_partition[T](given: Settings, read: Callable[[Any], T], example: str) -> dict[TopicPartition, T]:
     values = {}
     for name, value in given.items():
         try:

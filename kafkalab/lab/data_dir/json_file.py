@@ -2,14 +2,13 @@
 
 import json
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.errors import HostError
 
-T = TypeVar("T")
 _DAMAGED: Final = translatable("{path} is damaged. Fix it, or move it elsewhere.")
 
 
@@ -17,7 +16,7 @@ class UnusableFile(HostError):
     """The file cannot be read, or has an unknown format. It must be left as it is."""
 
 
-def read_json_file(path: Path, kind: type[T], version: int, size_max_bytes: int) -> T | None:
+def read_json_file[T](path: Path, kind: type[T], version: int, size_max_bytes: int) -> T | None:
     """Return the file's contents as a ``kind``, or None if there is no file.
 
     :raises UnusableFile: if there is a file that cannot be used.

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Mapping
 from contextlib import closing
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Final
 from urllib.parse import SplitResult, quote, urlsplit
 
 import msgspec
@@ -18,8 +18,6 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks
 from kafkalab.engine.tls.system_trust import explain_untrusted, system_context
 from kafkalab.lab.java.guard import authorization
-
-T = TypeVar("T")
 
 TIMEOUT_S: Final = 30.0
 ANSWER_BYTES_MAX: Final = 16 << 20
@@ -144,7 +142,7 @@ class WorkerRest:
             return False
         return True
 
-    def _ask(self, method: str, path: str, shape: type[T], body: object = None) -> T:
+    def _ask[T](self, method: str, path: str, shape: type[T], body: object = None) -> T:
         try:
             return msgspec.json.decode(self._exchange(method, path, body), type=shape)
         except msgspec.DecodeError, UnicodeDecodeError, RecursionError:

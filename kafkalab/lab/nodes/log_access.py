@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import CancelledError
 from functools import partial
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
@@ -22,7 +22,6 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.nodes.node_supervisor import NodeSupervisor, RunState
 from kafkalab.lab.processes.child_process import ChildEnded
 
-T = TypeVar("T")
 WaitForLevels = Callable[[Callable[[Mapping[LevelKey, Level]], bool], float, str], bool]
 
 ANSWER_WAIT_S: Final = 15.0
@@ -133,7 +132,7 @@ class LogAccess:
         node = self._supervisor.nodes.get(node_id)
         return node is not None and node.state is RunState.RUNNING
 
-    def _call_on_all(self, replicas: Sequence[_Replica], method: Callable[[ReplicaUpkeep], T]) -> dict[_Replica, T]:
+    def _call_on_all[T](self, replicas: Sequence[_Replica], method: Callable[[ReplicaUpkeep], T]) -> dict[_Replica, T]:
         """Call ``method`` on each replica and return the successful results.
 
         If every replica rejects the call, raise the error from the first running replica.
@@ -149,7 +148,7 @@ class LogAccess:
             raise refusals[0]
         return answers
 
-    def _ask(self, replica: _Replica, method: Callable[..., T], *args: int) -> T:
+    def _ask[T](self, replica: _Replica, method: Callable[..., T], *args: int) -> T:
         with self._supervisor.changed:
             node = self._supervisor.node(replica.node_id)
             state, runner = node.state, node.runner

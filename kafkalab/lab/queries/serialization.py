@@ -13,7 +13,6 @@ import inspect
 from collections.abc import Callable, Mapping
 from functools import cache, reduce
 from operator import or_
-from types import UnionType
 from typing import Annotated, Any, ClassVar, Final, Literal, NamedTuple, Union, get_args, get_origin, get_type_hints
 
 import msgspec
@@ -151,7 +150,7 @@ def convert_arguments(query: Command | Query, values: Mapping[str, Any], *, stri
 def _argument_type(hint: Any) -> Any:
     if hint in _ARGUMENT_TYPES:
         return _ARGUMENT_TYPES[hint]
-    if get_origin(hint) in (Union, UnionType):
+    if get_origin(hint) is Union:
         return reduce(or_, map(_argument_type, get_args(hint)))
     if get_origin(hint) is not Annotated:
         return _json_type(hint)
@@ -176,8 +175,7 @@ def _json_type(hint: Any) -> Any:
     parts = [_json_type(part) for part in get_args(hint)]
     if origin in (dict, Mapping) and get_args(hint)[0] is TopicPartition:
         parts[0] = str
-    generic: Any = Union if origin is UnionType else origin
-    return generic[tuple(parts)]
+    return origin[tuple(parts)]
 
 
 @cache

@@ -5,14 +5,13 @@ computes its value from a cluster snapshot.
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 
 Value = int | float | str | tuple[int | str, ...] | None
 """A value that a lesson reads from the cluster, or None if there is no such value."""
-F = TypeVar("F", bound=Callable[..., Value])
 
 QUANTITIES: Final[dict[str, Quantity]] = {}
 _NUMBER: Final = re.compile("[0-9]{1,18}")
@@ -67,7 +66,7 @@ def partition_named(word: str) -> TopicPartition | None:
     return TopicPartition(topic, int(number)) if topic and _NUMBER.fullmatch(number) else None
 
 
-def quantity(
+def quantity[F: Callable[..., Value]](
     name: str, usage: str = "", *, check: Callable[..., object] | None = None, words: Sequence[str] = (), absent: str = ""
 ) -> Callable[[F], F]:
     """Register a function that computes a value from a cluster snapshot. Lessons can refer to the value by name.

@@ -199,7 +199,7 @@ class RecordFile:
                     offsets[partition] = offset
             yield entry
 
-    def _read(self) -> Generator[tuple[Entry, NewRecord], None, None]:
+    def _read(self) -> Generator[tuple[Entry, NewRecord]]:
         convert = self._record if self.survey.layout is RowLayout.RECORDS else self._value
         with self._opened() as reader:
             entries = reader.entries()

@@ -3,7 +3,7 @@
 import threading
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed, TimedOut, check
@@ -20,7 +20,6 @@ from kafkalab.records.reading.recorded import RecordedLogs
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchRequest
 
-T = TypeVar("T")
 
 CLIENT_ID: Final = "kafkalab-window-records"
 TIMEOUT_S: Final = 20.0
@@ -182,7 +181,7 @@ class FetchedLogs:
             raise ConnectionFailed(translatable("The leader of {partition} is not responding.").format(partition=min(missing)))
         return {key.partition: listed.offset for key, listed in found.items()}
 
-    def _retry(self, attempt: Callable[[], T]) -> T:
+    def _retry[T](self, attempt: Callable[[], T]) -> T:
         def watched() -> T:
             try:
                 return attempt()

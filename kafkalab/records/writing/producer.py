@@ -8,7 +8,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import MAYBE_APPENDED, AuthenticationFailed, BrokerError, ClientError, Throttled, Unreachable, check
@@ -25,7 +25,6 @@ from kafkalab.records.writing.partitioners import KeylessPartitioner, RoundRobin
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ProduceResponse
 
-Result = TypeVar("Result")
 
 _TOO_LARGE: Final = (Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE)
 _STATE_LOST: Final = (Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.UNKNOWN_PRODUCER_ID)
@@ -105,7 +104,7 @@ class Producer:
     def metadata(self, client: KafkaClient) -> TopicMetadata:
         return self._retry(client, lambda: client.topic(self.topic))
 
-    def _retry(self, client: KafkaClient, attempt: Callable[[], Result]) -> Result:
+    def _retry[Result](self, client: KafkaClient, attempt: Callable[[], Result]) -> Result:
         failures: list[ClientError] = []
 
         def announced() -> Result:

@@ -20,7 +20,7 @@ PAUSE_S: Final = 0.02
 CATCH_UP_S: Final = 0.5
 """After an outage, the sender makes up for at most this many seconds of missed records. The limit prevents a large burst."""
 
-Records = Generator[NewRecord, None, None]
+Records = Generator[NewRecord]
 
 
 class SendingPace:

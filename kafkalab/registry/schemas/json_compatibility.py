@@ -8,7 +8,7 @@ to an open object, removing properties from a closed object, and closing an obje
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.registry.schemas.comparison import INCOMPATIBILITIES_MAX, TYPE_MISMATCH, Comparison
@@ -32,7 +32,6 @@ from kafkalab.registry.schemas.json_values import (
 _ITEMS_PER_STEP: Final = 10
 _STRING: Final = Node({"type": frozenset(["string"])})
 
-_Candidate = TypeVar("_Candidate")
 _Written = tuple[Node, ...]
 """The constraints in the writer's schema. A written value satisfies all of them."""
 
@@ -241,7 +240,7 @@ class _Checker:
                 options.append(node.keywords["contains"])
         return self.problems(either(options), value, *more, path=member.path)
 
-    def _likeliest_first(self, candidates: list[_Candidate]) -> Iterator[_Candidate]:
+    def _likeliest_first[Candidate](self, candidates: list[Candidate]) -> Iterator[Candidate]:
         """Start after the candidate at which the last search stopped, because both schema versions usually have the same order."""
         first = self._next_candidate.get(id(candidates), 0)
         for index in range(first, first + len(candidates)):

@@ -29,7 +29,6 @@ from kafkalab.simulator.scenarios.stage import (
     CLIENT_ID,
     QUICK,
     REQUEST_WITHIN_S,
-    E,
     NodeFiles,
     PartitionState,
     Pending,
@@ -181,7 +180,7 @@ class LiveStage(ScenarioStage):
         level = self._broker(node_id)
         return level is None or level.fenced
 
-    def events(self, kind: type[E]) -> Sequence[E]:
+    def events[E: Event](self, kind: type[E]) -> Sequence[E]:
         self._events += self._reader.drain(EVENTS_MAX)[0]
         return [event for event in self._events if isinstance(event, kind)]
 

@@ -19,7 +19,6 @@ from kafkalab.simulator.scenarios.stage import (
     CLIENT_ID,
     QUICK,
     REQUEST_WITHIN_S,
-    E,
     NodeFiles,
     PartitionState,
     Pending,
@@ -183,7 +182,7 @@ class SimStage(ScenarioStage):
         image = self.world.image()
         return None if image is None else image.brokers.get(node_id)
 
-    def events(self, kind: type[E]) -> Sequence[E]:
+    def events[E: Event](self, kind: type[E]) -> Sequence[E]:
         return [timed.event for timed in self.world.sink.events if isinstance(timed.event, kind)]
 
     # --- requests --------------------------------------------------------------------------------------

@@ -8,7 +8,7 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
@@ -34,8 +34,6 @@ QUICK: Final[Mapping[str, object]] = {
 }
 """The broker configs for all scenario scripts. They shorten the session timeouts, so that the scripts finish quickly."""
 NO_RESPONSE: Final = translatable("no response")
-
-E = TypeVar("E", bound=Event)
 
 
 class Violated(AssertionError):
@@ -270,7 +268,7 @@ class ScenarioStage(ForwardedCommands, ABC):
         """Whether a broker is fenced."""
 
     @abstractmethod
-    def events(self, kind: type[E]) -> Sequence[E]:
+    def events[E: Event](self, kind: type[E]) -> Sequence[E]:
         """Return all events of the given type since the cluster started."""
 
     def is_settled(self) -> bool:

@@ -26,7 +26,7 @@ def audit_cases(
     *,
     is_strict: bool = False,
     on_start: Callable[[str], None] = lambda name: None,
-) -> Generator[Case, None, None]:
+) -> Generator[Case]:
     """Run the audit, and yield the result of each test case in order. Stops if the fault-free baseline run fails. Exceptions from
     ``run_once`` propagate.
 

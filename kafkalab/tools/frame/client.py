@@ -4,7 +4,7 @@ import os
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ConnectionFailed, Unreachable, Unsupported, check
@@ -19,7 +19,6 @@ from kafkalab.tools.frame.terminal import PROGRESS_AFTER_S
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor
 
-T = TypeVar("T")
 NEEDS_A_BROKER: Final = "This is a controller address. Specify a broker address with --bootstrap-server."
 CONTROLLER_ENDPOINTS: Final = 2
 """The DescribeCluster endpoint type that selects controllers (KIP-919)."""
@@ -82,7 +81,7 @@ class ToolClient(KafkaClient):
         )
         self._tell = tell
 
-    def retry(self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
+    def retry[T](self, attempt: Callable[[], T], *, timeout_s: float | None = None, final: Collection[Errors] = ()) -> T:
         began, limit_s = time.monotonic(), self.timeout_s if timeout_s is None else timeout_s
 
         def telling() -> T:

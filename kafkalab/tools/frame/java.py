@@ -4,11 +4,9 @@ import re
 import struct
 from collections.abc import Callable, Iterable
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from kafkalab.tools.frame.errors import ILLEGAL_ARGUMENT, ToolError
-
-T = TypeVar("T")
 
 
 def parse_int(text: str, bits: int = 32) -> int:
@@ -59,7 +57,7 @@ def string_hash(text: str) -> int:
     return code
 
 
-def hash_order(keys: Iterable[T], hash_code: Callable[[Any], int] = string_hash, *, capacity: int = 16) -> list[T]:
+def hash_order[T](keys: Iterable[T], hash_code: Callable[[Any], int] = string_hash, *, capacity: int = 16) -> list[T]:
     """Sort keys into the order in which a Java ``HashMap`` with the given initial capacity would iterate over them. Kafka's tools print
     many lists in that order.
     """

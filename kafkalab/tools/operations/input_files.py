@@ -5,13 +5,12 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.text_files import decode_text
 from kafkalab.tools.frame.errors import ToolError
 
-T = TypeVar("T")
 SIZE_MAX: Final = 256_000_000
 """The maximum input file size in bytes. This is enough for a reassignment plan with a million partitions."""
 _KINDS: Final[Mapping[type, str]] = {dict: "an object in { }", list: "a list in [ ]", str: "a quoted string", int: "a whole number"}
@@ -43,7 +42,7 @@ def read_text(path: str) -> str:
     raise ToolError(f"Unable to read file {path}", hint=hint)
 
 
-def repeated(items: Iterable[T]) -> list[T]:
+def repeated[T](items: Iterable[T]) -> list[T]:
     """The items that occur more than once."""
     return [item for item, count in Counter(items).items() if count > 1]
 
@@ -88,7 +87,7 @@ class JsonValue(NamedTuple):
         """Create an error that refers to this value's location."""
         return ToolError(message, hint=f"See {self.place.lstrip('.') or 'the top level'} in the file. Expected format: {self.example}")
 
-    def _as(self, kind: type[T]) -> T:
+    def _as[T](self, kind: type[T]) -> T:
         if not isinstance(self.value, kind) or isinstance(self.value, bool):
             raise self.error(f"Expected {_KINDS[kind]}, received {json.dumps(self.value)[:60]}")
         return self.value

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, Protocol, cast
 
 from PySide6.QtCore import QObject, Qt, Signal
 
@@ -36,7 +36,6 @@ if TYPE_CHECKING:
 
 _log = logging.getLogger(__name__)
 
-Value = TypeVar("Value")
 
 WORKERS: Final = 8
 """The maximum number of commands that can run at the same time. Commands run concurrently so that a slow controlled shutdown does not block
@@ -275,7 +274,7 @@ class CommandGateway(QObject):
         subject = Observed("demo traffic", tr("Demo traffic"), lambda: self.workload_running)
         return Reversal(submit[was_on], submit[is_on], Expectation.of_value(subject, was_on, is_on))
 
-    def _setting_reversal(self, submit: Callable[[Value], SubmittedCommand], field: str, name: str, new: Value) -> Reversal | None:
+    def _setting_reversal[Value](self, submit: Callable[[Value], SubmittedCommand], field: str, name: str, new: Value) -> Reversal | None:
         if (status := self.workload_status()) is None:
             return None
         old = getattr(status, field)

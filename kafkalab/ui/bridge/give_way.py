@@ -7,11 +7,9 @@ interval) for the GIL.
 import threading
 import time
 from collections.abc import Generator, Iterable
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.ui.bridge.relay import application_relay
-
-Item = TypeVar("Item")
 
 TURN_S: Final = 0.008
 WAIT_MAX_S: Final = 0.1
@@ -39,7 +37,7 @@ class GiveWay:
             answered.wait(WAIT_MAX_S)
             self.begin_turn()
 
-    def between(self, items: Iterable[Item]) -> Generator[Item, None, None]:
+    def between[Item](self, items: Iterable[Item]) -> Generator[Item]:
         try:
             for item in items:
                 yield item

@@ -4,7 +4,7 @@ import logging
 import threading
 from collections.abc import Callable
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 from shiboken6 import isValid
@@ -13,8 +13,6 @@ from kafkalab.ui.bridge.relay import application_relay
 from kafkalab.ui.bridge.repeats import Repeats
 
 _log = logging.getLogger(__name__)
-
-Result = TypeVar("Result")
 
 
 class JobCancelled(Exception):
@@ -90,7 +88,7 @@ class Jobs(QObject):
         """The unfinished jobs, oldest first."""
         return list(self._running)
 
-    def start(
+    def start[Result](
         self,
         work: Callable[[Job], Result],
         *,

@@ -1,21 +1,19 @@
 """Recognizes a request that only repeats an earlier one, so that a button does nothing while its command runs."""
 
 import time
-from typing import Final, Generic, NamedTuple, TypeVar
-
-Run = TypeVar("Run")
+from typing import Final, NamedTuple
 
 DOUBLE_CLICK_S: Final = 0.5
 """The longest double-click interval that Windows, macOS and the Linux desktops use by default."""
 
 
-class _Begun(NamedTuple, Generic[Run]):
+class _Begun[Run](NamedTuple):
     request: object
     run: Run
     at_s: float
 
 
-class Repeats(Generic[Run]):
+class Repeats[Run]:
     """Remembers the running requests. Requests are compared with ``==``, and runs by identity."""
 
     def __init__(self) -> None:

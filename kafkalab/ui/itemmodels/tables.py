@@ -5,7 +5,7 @@ from collections.abc import Callable, Hashable, Sequence
 from dataclasses import KW_ONLY, dataclass
 from enum import Enum
 from functools import lru_cache
-from typing import Any, Generic, TypeAlias, TypeVar
+from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
@@ -17,8 +17,7 @@ from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.terms import as_term
 from kafkalab.ui.theme.plain_text import visible
 
-Row = TypeVar("Row")
-MakeDelegate: TypeAlias = Callable[[Any], Any]
+type MakeDelegate = Callable[[Any], Any]
 """Given a ``RowTable``, returns an item delegate. Models cannot import either type."""
 
 
@@ -49,7 +48,7 @@ class ColumnLayout:
 
 # Do not use slots here, because a frozen dataclass with slots cannot be instantiated through a generic alias such as ``Column[str](…)``.
 @dataclass(frozen=True)
-class Column(ColumnLayout, Generic[Row]):
+class Column[Row](ColumnLayout):
     """One column of a table, with the functions that fill its cells."""
 
     text: Callable[[Row], str]
@@ -69,7 +68,7 @@ class Column(ColumnLayout, Generic[Row]):
         return self.mono and self.sort is not None
 
 
-class TableModel(QAbstractTableModel, Generic[Row]):
+class TableModel[Row](QAbstractTableModel):
     """A table model with fixed columns and a single row type. Rows are identified by key, so the selection is preserved when rows move."""
 
     rows_replaced = Signal()

@@ -1,11 +1,10 @@
 """Convenience functions for creating row and column layouts, scroll areas and page backgrounds."""
 
-from typing import Final, TypeVar
+from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLayout, QScrollArea, QVBoxLayout, QWidget
 
-Box = TypeVar("Box", bound=QBoxLayout)
 Part = QWidget | QLayout | tuple[QWidget | QLayout, int] | None
 """A layout item. It is either :data:`STRETCH`, or a widget or layout with an optional stretch factor."""
 Margins = int | tuple[int, int, int, int] | None
@@ -25,7 +24,7 @@ def hbox(*parts: Part, on: QWidget | None = None, margins: Margins = None, spaci
     return _filled(QHBoxLayout() if on is None else QHBoxLayout(on), parts, margins, spacing)
 
 
-def _filled(box: Box, parts: tuple[Part, ...], margins: Margins, spacing: int) -> Box:
+def _filled[Box: QBoxLayout](box: Box, parts: tuple[Part, ...], margins: Margins, spacing: int) -> Box:
     if margins is not None:
         box.setContentsMargins(*((margins,) * 4 if isinstance(margins, int) else margins))
     box.setSpacing(spacing)

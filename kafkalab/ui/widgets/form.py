@@ -5,7 +5,7 @@ the background.
 import logging
 from collections.abc import Callable
 from itertools import pairwise
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QShowEvent
@@ -37,8 +37,6 @@ _log = logging.getLogger(__name__)
 GUIDE_DOCK: Final = "dock.guide"
 """The Qt object name of the lesson panel's dock."""
 
-Result = TypeVar("Result")
-Field = TypeVar("Field", bound=QWidget)
 
 TYPING_PAUSE_MS: Final = 200
 _BAR_STEPS: Final = 1000
@@ -69,7 +67,7 @@ class LatestCheck(QObject):
         self.cancel()
         self._pause.start()
 
-    def run(
+    def run[Result](
         self,
         work: Callable[[Job], Result],
         on_result: Callable[[Result], object],
@@ -154,7 +152,7 @@ class FormDialog(QDialog):
         self._foot.insertWidget(self._foot.count() - 1, button)
         return button
 
-    def add_field(self, title: str, field: Field, row: int = -1) -> Field:
+    def add_field[Field: QWidget](self, title: str, field: Field, row: int = -1) -> Field:
         """Add a row to ``form``. :meth:`check` is called whenever the field changes."""
         if spans_of(title):
             name = label(title)

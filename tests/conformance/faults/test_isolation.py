@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from confluent_kafka import Producer
@@ -30,7 +30,6 @@ from tests.support.thorough import thorough
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.expects_warnings, pytest.mark.real_timeouts]
 
-E = TypeVar("E", bound=Event)
 QUIET_S = 0.5
 """Long enough to see that nothing gets through."""
 
@@ -42,12 +41,12 @@ class Watch:
         self._reader: HubSubscription = hub.open_reader()
         self.seen: list[Event] = []
 
-    def all_of(self, kind: type[E]) -> list[E]:
+    def all_of[E: Event](self, kind: type[E]) -> list[E]:
         """Return all events of this type so far."""
         self.seen += self._reader.drain(100_000)[0]
         return [event for event in self.seen if isinstance(event, kind)]
 
-    def wait_for(self, kind: type[E], condition: Callable[[E], bool]) -> E:
+    def wait_for[E: Event](self, kind: type[E], condition: Callable[[E], bool]) -> E:
         """Return the first matching event, waiting for it if necessary."""
         deadline = time.monotonic() + WAIT_S
         while True:

@@ -1,11 +1,7 @@
 """Telemetry sinks: one records everything, and the other discards everything."""
 
-from typing import TypeVar
-
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
-
-Kind = TypeVar("Kind", bound=Event)
 
 
 class RecordingSink:
@@ -28,7 +24,7 @@ class RecordingSink:
     def tally(self, report: object) -> None:
         """Discard a report for the ledger."""
 
-    def of(self, kind: type[Kind]) -> list[Kind]:
+    def of[Kind: Event](self, kind: type[Kind]) -> list[Kind]:
         """The events of one kind."""
         return [event for event in self.events if isinstance(event, kind)]
 

@@ -10,11 +10,9 @@ import tempfile
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import pytest
-
-T = TypeVar("T")
 
 TIMEOUT_S: Final = 600
 _ROOT: Final = Path(__file__).parents[3]
@@ -32,7 +30,7 @@ def _obstacle() -> str:
     return f"this system refuses to create them ({trial.stderr.strip()})" if trial.returncode else ""
 
 
-def isolated(function: Callable[..., T], *arguments: object) -> T:
+def isolated[T](function: Callable[..., T], *arguments: object) -> T:
     """Call a module-level function in new namespaces, and return its result. Skip the test if the system has no namespaces."""
     if obstacle := _obstacle():
         pytest.skip(f"needs network namespaces: {obstacle}")

@@ -9,14 +9,12 @@ import pickle
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import wraps
-from typing import IO, Concatenate, Final, ParamSpec
+from typing import IO, Concatenate, Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet
-
-P = ParamSpec("P")
 
 STEP_MS: Final = 50.0
 SESSION_TIMEOUT_MS: Final = 9_000.0
@@ -811,7 +809,7 @@ def _pickled(model: ClusterModel, *others: object) -> bytes:
 _played: dict[tuple[str, bytes], bytes] = {}
 
 
-def played_once(story: Callable[Concatenate[ClusterModel, P], SampleCluster]) -> Callable[Concatenate[ClusterModel, P], SampleCluster]:
+def played_once[**P](story: Callable[Concatenate[ClusterModel, P], SampleCluster]) -> Callable[Concatenate[ClusterModel, P], SampleCluster]:
     """Cache a scenario's result for each set of arguments within a process, because most tests start by running a scenario. Later calls get
     a copy of the final state.
     """

@@ -3,7 +3,6 @@
 import time
 from collections.abc import Callable, Generator
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import QTimer
@@ -23,9 +22,8 @@ from tests.support.window.accessibility import obstacles
 
 WAIT_S = 90.0
 
-T = TypeVar("T", bound=QWidget)
 Condition = Callable[[], object]
-Steps = Generator[Condition, None, None]
+Steps = Generator[Condition]
 
 
 class User:
@@ -57,7 +55,7 @@ class User:
         assert not self.why_not(action)
         self.session.window.registry[action].trigger()
 
-    def dialog(self, kind: type[T]) -> T:
+    def dialog[T: QWidget](self, kind: type[T]) -> T:
         shown = QApplication.activeModalWidget()
         assert isinstance(shown, kind), shown
         assert not obstacles(shown)

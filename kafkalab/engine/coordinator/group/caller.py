@@ -1,12 +1,11 @@
 """The information that the group coordinator needs about a request, apart from the request body."""
 
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.identity import UNIDENTIFIED, ClientIdentity
 
-Respond = Callable[[BodyT], None]
+type Respond[BodyT = Any] = Callable[[BodyT], None]
 """A callback that sends the response to a request. It is called once."""
 
 

@@ -13,7 +13,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
-from typing import Final, ParamSpec, Protocol, TypeVar
+from typing import Final, Protocol
 
 from kafkalab.engine.log.disk.disk_errors import is_out_of_descriptors, is_temporary
 from kafkalab.engine.log.disk.open_files import OpenFilesBudget
@@ -28,9 +28,6 @@ RETRIES_DURING_SYNC_MAX: Final = 500
 PAGE_BYTES: Final = 4_096
 """The page size. A write of up to one page at the start of a file is atomic, even if the process is killed or the disk is full."""
 READ_BYTES: Final = 65_536
-
-_Arguments = ParamSpec("_Arguments")
-_Result = TypeVar("_Result")
 
 
 class StorageError(Exception):
@@ -319,7 +316,7 @@ class FileStorage:
         """Sync a file's data and size. Safe to call from a worker thread."""
         (os.fsync if self._uses_plain_fsync else sync_data)(fd)
 
-    def retry(self, call: Callable[_Arguments, _Result], *args: _Arguments.args, **kwargs: _Arguments.kwargs) -> _Result:
+    def retry[**Arguments, Result](self, call: Callable[Arguments, Result], *args: Arguments.args, **kwargs: Arguments.kwargs) -> Result:
         """Retry a system call that fails with a transient error, for example because another process has the file open.
 
         If this process has too many open files, data files are closed before the next attempt.

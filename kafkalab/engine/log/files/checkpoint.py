@@ -6,7 +6,7 @@ records. The error includes the file name and line number.
 
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.disk.storage import Storage, StorageError
@@ -18,8 +18,6 @@ HIGH_WATERMARK_FILE: Final = "replication-offset-checkpoint"
 LEADER_EPOCH_FILE: Final = "leader-epoch-checkpoint"
 
 _VERSION: Final = "0"
-
-Entry = TypeVar("Entry")
 
 
 def read_offsets(storage: Storage, path: Path) -> dict[TopicPartition, int]:
@@ -135,7 +133,7 @@ def write_leader_epochs(storage: Storage, path: Path, entries: list[tuple[int, i
     storage.replace(path, _text((f"{epoch} {offset}" for epoch, offset in entries), len(entries)), sync=False)
 
 
-def _read(storage: Storage, path: Path, parse: Callable[[str], Entry], *, must_end: bool = False) -> list[Entry]:
+def _read[Entry](storage: Storage, path: Path, parse: Callable[[str], Entry], *, must_end: bool = False) -> list[Entry]:
     try:
         text = storage.read(path).decode()
     except FileNotFoundError:

@@ -12,12 +12,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from ipaddress import IPv4Address
 from pathlib import Path
-from typing import Final, NamedTuple, Protocol, TypeVar
+from typing import Final, NamedTuple, Protocol
 
 from kafkalab.engine.server.applications.programs import NUMBER_MAX, ContainedProcess, NameClaims, Program
 from kafkalab.engine.server.applications.sockets import table_address
-
-T = TypeVar("T")
 
 RECONNECTS_WITHIN_S: Final = 2.0
 """How long a container may have no connection, as after it has closed its bootstrap connection."""
@@ -92,7 +90,7 @@ def claim_for(client: NewClient, claims: list[ContainerClaim], now_s: float, sur
     return claim
 
 
-def _with_latest(items: Sequence[T], latest: T, limit: int) -> list[T]:
+def _with_latest[T](items: Sequence[T], latest: T, limit: int) -> list[T]:
     return [*(item for item in items if item != latest), latest][-limit:]
 
 

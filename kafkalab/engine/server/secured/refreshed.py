@@ -4,7 +4,6 @@ import logging
 from collections.abc import Callable
 from contextlib import suppress
 from threading import Thread
-from typing import Generic, TypeVar
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.time import Timer
@@ -12,10 +11,8 @@ from kafkalab.engine.server.node_context import NodeContext
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
-
-class Refreshed(Generic[T]):
+class Refreshed[T]:
     """A value that is periodically refreshed from an identity provider. The last value is kept while the provider is unavailable.
 
     :param read: a blocking call that returns the value and the delay in ms until the next refresh. It may raise :class:`ConfigError`.

@@ -14,7 +14,7 @@ releases ``/controller``. This ensures that the next controller does not find a 
 import logging
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
-from typing import Final, ParamSpec
+from typing import Final
 
 from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.time import Alarm, Clock
@@ -69,8 +69,6 @@ ZooKeeper's limits.
 
 Changes that contain none of these record types (e.g. leader elections) skip the check.
 """
-
-_Arguments = ParamSpec("_Arguments")
 
 
 class MigrationDriver:
@@ -200,10 +198,10 @@ class MigrationDriver:
             self._writer.close()
         self._writer, self._is_writing, self._written_at = None, False, -1
 
-    def _bind_to_attempt(self, callback: Callable[_Arguments, None]) -> Callable[_Arguments, None]:
+    def _bind_to_attempt[**Arguments](self, callback: Callable[Arguments, None]) -> Callable[Arguments, None]:
         attempt = self._attempt
 
-        def call(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> None:
+        def call(*args: Arguments.args, **kwargs: Arguments.kwargs) -> None:
             if attempt == self._attempt:
                 callback(*args, **kwargs)
 

@@ -8,7 +8,7 @@ import json
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from functools import wraps
-from typing import Any, Final, NamedTuple, ParamSpec, TypeVar
+from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
 from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
@@ -30,15 +30,12 @@ elections.
 TEXT_BYTES_MAX: Final = 32_767
 PRODUCER_ID_BLOCK_LENGTH: Final = 1_000
 
-_Arguments = ParamSpec("_Arguments")
-_Decoded = TypeVar("_Decoded")
 
-
-def or_none(decode: Callable[_Arguments, _Decoded]) -> Callable[_Arguments, _Decoded | None]:
+def or_none[**Arguments, Decoded](decode: Callable[Arguments, Decoded]) -> Callable[Arguments, Decoded | None]:
     """Decorate a decoder so that it returns None for malformed data instead of raising."""
 
     @wraps(decode)
-    def lenient(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> _Decoded | None:
+    def lenient(*args: Arguments.args, **kwargs: Arguments.kwargs) -> Decoded | None:
         try:
             return decode(*args, **kwargs)
         except ValueError, LookupError, TypeError, AttributeError, RecursionError:

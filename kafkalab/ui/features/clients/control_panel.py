@@ -1,7 +1,7 @@
 """Arranges the table of applications above their combined output."""
 
 from collections.abc import Callable
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
@@ -15,8 +15,6 @@ from kafkalab.ui.shell.panels.table_panel import TablePanel
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.cards import GAP, card, splitter
 
-Row = TypeVar("Row")
-
 ROW_HEIGHT: Final = 30
 CARD_FRAME: Final = 12
 TABLE_SHARE_MAX: Final = 0.55
@@ -24,7 +22,7 @@ FILTER_FROM_ROWS: Final = 9
 """With fewer rows, the filter field is not worth its height."""
 
 
-class ControlPanel(QWidget, Generic[Row]):
+class ControlPanel[Row](QWidget):
     """The table is as high as its rows, until the user moves the divider. Several rows can be selected."""
 
     def __init__(self, context: WindowContext, panel: TablePanel[Row], application_of: Callable[[Row], Application]) -> None:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Hashable, Sequence
 from functools import partial
 from heapq import nlargest
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from PySide6.QtCore import QModelIndex, QRectF
 from PySide6.QtGui import QPainter, QResizeEvent
@@ -28,7 +28,6 @@ from kafkalab.ui.widgets.painting import rounded
 
 BAR_SCALE_MIN: Final = 10
 ROWS_MEASURED_MAX: Final = 3
-Row = TypeVar("Row")
 
 
 class _Bar(TextDelegate):
@@ -104,8 +103,8 @@ _READ_COLUMNS: Final[tuple[Column[ReadRow], ...]] = (
     *(_LAG, _BAR, _INSTANCE, _COMMITTED, _START_OFFSET, _RESET_TO, _SHIFT, _FETCHED, _LOG_START),
     _offset_column(translatable("Log end"), lambda row: row.end),
     _OFFSET_LAG,
-    Column(translatable("Member"), lambda row: row.place.member_id if row.place else "", hidden=True),
-    Column(translatable("Committed at"), _commit_time, hidden=True),
+    Column[ReadRow](translatable("Member"), lambda row: row.place.member_id if row.place else "", hidden=True),
+    Column[ReadRow](translatable("Committed at"), _commit_time, hidden=True),
     _offset_column(translatable("Behind (ms)"), lambda row: round(row.place.lag_ms) if row.place else -1, hidden=True),
     _NEW_LAG,
 )
@@ -118,7 +117,7 @@ WRITE_COLUMNS: Final[tuple[Column[WriteRow], ...]] = (
 )
 
 
-class PartitionTable(PlainTable[Row]):
+class PartitionTable[Row](PlainTable[Row]):
     """A table of partitions. A double click opens a partition's records."""
 
     def __init__(self, context: WindowContext, name: str, columns: Sequence[Column[Row]], key: Callable[[Row], Hashable]) -> None:

@@ -1,7 +1,7 @@
 """The Findings page: the current entries, and then those of earlier starts, the advice and the resolved entries."""
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel
 from PySide6.QtGui import QAction
@@ -22,12 +22,11 @@ from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import label, release_focus
 from kafkalab.ui.widgets.boxes import STRETCH, scroll_area, set_background, vbox
 
-W = TypeVar("W", bound=QWidget)
 SHOWN_MAX: Final = 50
 """The most cards or rows in one section."""
 
 
-class Rows(QWidget, Generic[W]):
+class Rows[W: QWidget](QWidget):
     """A column of widgets. Each one stays with its entry, so that the focus and a text selection survive an update."""
 
     def __init__(self, create: Callable[[], W], spacing: int) -> None:

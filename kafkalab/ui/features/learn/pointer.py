@@ -3,7 +3,7 @@ text.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Final, NamedTuple, Protocol, TypeVar, cast
+from typing import Final, NamedTuple, Protocol, cast
 
 from PySide6.QtCore import QObject, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QAction
@@ -20,8 +20,6 @@ from kafkalab.ui.shell.parts.stage import CLIENTS, GROUP, TOPIC
 from kafkalab.ui.shell.services.flow import flow_page
 from kafkalab.ui.theme.plain_text import without_mnemonic
 from kafkalab.ui.widgets.ring import FOLLOW_MS, HALO, Ring
-
-Widget = TypeVar("Widget", bound=QWidget)
 
 _OF_NODE: Final[Mapping[str, str]] = {
     **{verb: f"node.{verb}" for verb in ("kill", "stop", "pause", "restart")},
@@ -270,5 +268,5 @@ class Pointer(QObject):
         return PointedControl(tree.viewport(), [tr("Sidebar"), *(row.data() for row in path[first:]), *further], area)
 
 
-def _visible(widgets: Iterable[Widget]) -> Widget | None:
+def _visible[Widget: QWidget](widgets: Iterable[Widget]) -> Widget | None:
     return next((widget for widget in widgets if widget.isVisible()), None)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QPoint, Qt
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
@@ -44,7 +44,6 @@ PROGRESS_STEPS: Final = 1000
 PROBLEMS_SHOWN: Final = 2
 FIELDS_MAX: Final = 20
 WHOLE_LEDGER: Final = CountOf("", Scope())
-T = TypeVar("T")
 
 
 class TraceView(StageView):
@@ -426,7 +425,7 @@ class TraceView(StageView):
             super().keyPressEvent(event)
 
 
-def _offer(link: QWidget, current: T, choose: Callable[[T], object], *groups: Mapping[T, str]) -> None:
+def _offer[T](link: QWidget, current: T, choose: Callable[[T], object], *groups: Mapping[T, str]) -> None:
     """Open a menu of named values below a link."""
     menu = QMenu(link)
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)

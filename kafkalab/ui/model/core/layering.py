@@ -5,18 +5,17 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise
 from statistics import fmean
 from types import MappingProxyType
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 SWEEPS: Final = 5
 """The number of passes over the layers of the graph. The passes alternate in direction, and the count is odd so that the last pass runs
 downward.
 """
 
-T = TypeVar("T")
 _NO_RANKS: Final[Mapping[Any, int]] = MappingProxyType({})
 
 
-def arrange(
+def arrange[T](
     layers: Sequence[list[T]],
     before: Mapping[T, Collection[T]],
     after: Mapping[T, Collection[T]],
@@ -42,7 +41,7 @@ def arrange(
     return centers
 
 
-def untangle(
+def untangle[T](
     layers: Sequence[list[T]],
     before: Mapping[T, Collection[T]],
     after: Mapping[T, Collection[T]],
@@ -75,7 +74,7 @@ def untangle(
     return centers
 
 
-def _sort(layer: list[T], wanted: Mapping[T, float], ranks: Mapping[T, int]) -> None:
+def _sort[T](layer: list[T], wanted: Mapping[T, float], ranks: Mapping[T, int]) -> None:
     """Sort a layer by position, and then reorder the ranked items among their places."""
     layer.sort(key=wanted.__getitem__)
     if ranks and len(layer) > 1:
@@ -84,7 +83,7 @@ def _sort(layer: list[T], wanted: Mapping[T, float], ranks: Mapping[T, int]) -> 
             layer[index] = item
 
 
-def depths_of(nodes: Sequence[T], edges: Sequence[tuple[T, T]]) -> dict[T, int]:
+def depths_of[T](nodes: Sequence[T], edges: Sequence[tuple[T, T]]) -> dict[T, int]:
     """Return the length of the longest path to each node. The search stops following a path when it detects a cycle."""
     depths, awaited = dict.fromkeys(nodes, 0), dict.fromkeys(nodes, 0)
     successors: defaultdict[T, list[T]] = defaultdict(list)

@@ -1,13 +1,13 @@
 """Small widgets shared by the tabs and dialogs that modify the cluster."""
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import Final, Generic
+from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QSizePolicy, QVBoxLayout, QWidget
 
 from kafkalab.client.tool_lines import command_line
-from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
+from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.basic import DOCK_PADDING, Chooser, ElidedLabel, set_role
@@ -18,7 +18,7 @@ from kafkalab.ui.widgets.row_table import RowTable
 FIELD_WIDTH: Final = 200
 
 
-class PlainTable(RowTable, Generic[Row]):
+class PlainTable[Row](RowTable):
     """A sortable table without a toolbar."""
 
     def __init__(self, name: str, columns: Sequence[Column[Row]], key: Callable[[Row], Hashable]) -> None:

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 from math import inf
-from typing import Final, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QObject
 
@@ -12,7 +12,6 @@ from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.shell.context import WindowContext
 
-T = TypeVar("T")
 CLIENT_ID: Final = "kafkalab-window-admin"
 TIMEOUT_S: Final = 10.0
 
@@ -27,7 +26,7 @@ class Query:
         self._job: Job | None = None
         self._asked_at = -inf
 
-    def ask(self, work: Callable[[KafkaClient], T], on_result: Callable[[T], object]) -> None:
+    def ask[T](self, work: Callable[[KafkaClient], T], on_result: Callable[[T], object]) -> None:
         """Run ``work`` in a thread, and deliver its result or its error in the Qt thread."""
         self.cancel()
         self._asked_at = time.monotonic()

@@ -1,13 +1,13 @@
 """A table panel with a filter field, a row count, sortable rows and an empty state."""
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import Final, Generic
+from typing import Final
 
 from PySide6.QtCore import QModelIndex, QStringListModel, Qt, QTimer, Signal
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.itemmodels.row_filter import column_name
-from kafkalab.ui.itemmodels.tables import Column, Row, SortedTable, TableModel
+from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.shell.context import WindowContext
@@ -20,7 +20,7 @@ from kafkalab.ui.widgets.row_table import RowTable
 RECENT_FILTERS_MAX: Final = 10
 
 
-class TablePanel(QWidget, Generic[Row]):
+class TablePanel[Row](QWidget):
     """Shows the rows passed to :meth:`set_rows`.
 
     :param settings_key: the key under which columns and sort order are saved.

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 from random import Random
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
 from PySide6.QtGui import QAction, QContextMenuEvent, QHelpEvent, QWheelEvent
@@ -31,8 +31,6 @@ TEXTS = (
 )  # fmt: skip
 KEYS = tuple(Qt.Key[f"Key_{name}"] for name in ("Down", "Up", "Left", "Right", "End", "Home", "PageDown", "Plus", "Minus", "Escape"))
 LEFT = Qt.MouseButton.LeftButton
-
-W = TypeVar("W", bound=QWidget)
 
 
 class Step(NamedTuple):
@@ -133,7 +131,7 @@ class StepChooser:
         size, direction = self._rng.randint(100, 500), self._rng.choice(list(Qt.Orientation))
         return Step(f"resize {_name(dock)} to {size}, {direction.name}", partial(self._window.resizeDocks, [dock], [size], direction))
 
-    def _pick(self, root: QWidget, kind: type[W]) -> W | None:
+    def _pick[W: QWidget](self, root: QWidget, kind: type[W]) -> W | None:
         usable = [
             widget for widget in root.findChildren(kind) if widget.isVisible() and widget.isEnabled() and widget.window() is root.window()
         ]

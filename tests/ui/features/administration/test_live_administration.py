@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 from PySide6.QtCore import Qt
@@ -29,7 +29,6 @@ from tests.support.window.live_window import LiveWindow, open_window
 
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
-D = TypeVar("D", bound=QDialog)
 LEFT = Qt.MouseButton.LeftButton
 
 
@@ -74,7 +73,7 @@ def type_in(window: QWidget, text: str = "", *, enter: bool = False) -> None:
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
 
 
-def dialog(live: LiveWindow, kind: type[D]) -> D:
+def dialog[D: QDialog](live: LiveWindow, kind: type[D]) -> D:
     (found,) = [widget for widget in live.window.findChildren(kind) if widget.isVisible()]
     return found
 

@@ -1,17 +1,13 @@
 """Shows a painted view for tests."""
 
-from typing import TypeVar
-
 from pytestqt.qtbot import QtBot
 
 from kafkalab.ui.features.failover.failover_view import FailoverView
 from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.theme.tokens import DARK, Theme
 
-View = TypeVar("View", ClusterView, FailoverView)
 
-
-def shown(qtbot: QtBot, view: View, size: tuple[int, int] = (927, 605), theme: Theme = DARK) -> View:
+def shown[View: (ClusterView, FailoverView)](qtbot: QtBot, view: View, size: tuple[int, int] = (927, 605), theme: Theme = DARK) -> View:
     """Show the view in this size and theme, painted once."""
     qtbot.addWidget(view)
     view.set_theme(theme)

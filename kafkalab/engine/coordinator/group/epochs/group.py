@@ -4,10 +4,10 @@ requests.
 
 from abc import ABC, abstractmethod
 from enum import StrEnum
-from typing import Any, ClassVar, Final, Generic, TypeVar
+from typing import ClassVar, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.coordinator.group.epochs.member import MemberT
+from kafkalab.engine.coordinator.group.epochs.member import EpochMember
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit, PartitionOffset
 from kafkalab.engine.protocol.offsets_topic import GroupMemberRecordKey, GroupRecordKey
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
@@ -18,7 +18,7 @@ CONSUMER_PROTOCOL_FROM: Final = 9
 """The minimum OffsetCommit version for members that use the consumer protocol."""
 
 
-class EpochGroup(ABC, Generic[MemberT]):
+class EpochGroup[MemberT: EpochMember](ABC):
     group_type: ClassVar[str]
     protocol_type: ClassVar[str]
     """The protocol type that ListGroups returns."""
@@ -171,6 +171,3 @@ class EpochGroup(ABC, Generic[MemberT]):
 
     def validate_offset_delete(self) -> None:
         """Allow offsets to be deleted in any group state. A separate check prevents deleting the offsets for subscribed topics."""
-
-
-GroupT = TypeVar("GroupT", bound=EpochGroup[Any])

@@ -8,7 +8,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, Final, Generic
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -17,8 +17,8 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.epochs.change import Change
-from kafkalab.engine.coordinator.group.epochs.group import EpochGroup, GroupT
-from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT, MemberT
+from kafkalab.engine.coordinator.group.epochs.group import EpochGroup
+from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT, EpochMember
 from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
 from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry
@@ -39,7 +39,7 @@ EXPIRY_RETRY_MS: Final = 500
 """How long to wait before trying again to remove a member, if writing the records for the removal failed."""
 
 
-class EpochGroups(ABC, Generic[GroupT, MemberT]):
+class EpochGroups[GroupT: EpochGroup[Any], MemberT: EpochMember](ABC):
     kind: type[GroupT]
     new_member: type[MemberT]
     size_setting: str

@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from typing import Final, TypeVar
+from typing import Final
 
 from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.protocol.record_parts import RecordValue
@@ -46,6 +46,3 @@ class EpochMember(ABC):
 
     @abstractmethod
     def assignment_record(self) -> RecordValue: ...
-
-
-MemberT = TypeVar("MemberT", bound=EpochMember)

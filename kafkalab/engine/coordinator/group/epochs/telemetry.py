@@ -4,13 +4,13 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Mapping
 from enum import StrEnum
-from typing import Generic
+from typing import Any
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.epochs.change import Change
-from kafkalab.engine.coordinator.group.epochs.group import GroupT
-from kafkalab.engine.coordinator.group.epochs.member import MemberT
+from kafkalab.engine.coordinator.group.epochs.group import EpochGroup
+from kafkalab.engine.coordinator.group.epochs.member import EpochMember
 from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
@@ -23,7 +23,7 @@ Places = tuple[tuple[str, int], ...]
 """Sorted (topic, partition) pairs."""
 
 
-class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
+class EpochGroupTelemetry[GroupT: EpochGroup[Any], MemberT: EpochMember](ABC):
     """Emits events and state snapshots for all groups of one type in a shard."""
 
     def __init__(
