@@ -54,7 +54,7 @@ def _masked(value: Any, field: str, secrets: KnownSecrets) -> Any:
         if field == "secret_marks":
             return ()
         items = _masked_command(value, secrets) if field == "command" else [_masked(item, field, secrets) for item in value]
-        return value if all(map(is_, items, value)) else kind(items)
+        return value if all(map(is_, items, value, strict=True)) else kind(items)
     changes = {}
     for name in _field_names(kind):
         before = getattr(value, name)

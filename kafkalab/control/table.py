@@ -9,4 +9,4 @@ def table(header: str, rows: Iterable[Sequence[object]]) -> str:
     """Align rows under the space-separated column names in ``header``."""
     lines = [header.split(), *([one_line(str(cell)) for cell in row] for row in rows)]
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
-    return "\n".join("  ".join(map(str.ljust, line, widths)).rstrip() for line in lines)
+    return "\n".join("  ".join(map(str.ljust, line, widths, strict=False)).rstrip() for line in lines)

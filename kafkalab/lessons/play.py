@@ -321,7 +321,7 @@ class LessonPlay:
 
     def _is_solution(self, calls: Sequence[Call]) -> bool:
         solution = self._calls_of(self.step.do)
-        return bool(calls) and len(calls) == len(solution) and all(map(is_same_call, calls, solution))
+        return bool(calls) and len(calls) == len(solution) and all(map(is_same_call, calls, solution, strict=True))
 
     def _calls_of(self, orders: Sequence[LessonOrder]) -> list[Call]:
         """Return the calls that the orders make, or none if one of them is not a valid command."""

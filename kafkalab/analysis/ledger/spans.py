@@ -51,7 +51,7 @@ class Spans:
         starts, ends, times = runs[0::3], runs[1::3], runs[2::3]
         before = self.size
         if starts[0] >= self.end:
-            sizes = list(map(sub, ends, starts))
+            sizes = list(map(sub, ends, starts, strict=True))
             self._starts.extend(starts)
             self._ends.extend(ends)
             self._sizes.extend(sizes)

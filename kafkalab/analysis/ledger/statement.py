@@ -153,7 +153,7 @@ class ApplicationLedgers(dict[str, ProducerLedger]):
         return isinstance(name, str) and bool(self._selected(name))
 
     def get(self, name: str, default: Any = None) -> Any:
-        return self[name] if name in self else default  # noqa: SIM401
+        return self[name] if name in self else default
 
     def lookups(self) -> dict[str, ProducerLedger]:
         """Return the result of looking up each application's name, plain name and aliases. JSON needs them as keys."""

@@ -124,7 +124,7 @@ class _Dump:
         if self._options.as_json:
             line = json.dumps({"file": self._file, "type": kind, **{_json_name(name): value for name, value in fields.items()}})
         else:
-            line = indent + " ".join(map(_format_field, fields, fields.values())) if fields else ""
+            line = indent + " ".join(map(_format_field, fields, fields.values(), strict=True)) if fields else ""
         self._out.write(line + "\n")
 
     def _print_error(self, line: str) -> None:

@@ -72,7 +72,7 @@ class ToolCall(Arguments):
 
         cells = [header, *(["-" if value is None else printed_name(str(value)) for value in row] for row in rows)]
         widths = widths or [max(map(len, column)) for column in zip(*cells, strict=True)]
-        title, *lines = (separator.join(map(str.ljust, row, widths)) + end for row in cells)
+        title, *lines = (separator.join(map(str.ljust, row, widths, strict=False)) + end for row in cells)
         keys = [re.sub(r"\W+|(?<=[a-z])(?=[A-Z])", "_", title).strip("_").lower() for title in header]
         self.layout(title)
         for line, row in zip(lines, rows, strict=True):

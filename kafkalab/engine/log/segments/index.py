@@ -109,7 +109,7 @@ class OffsetIndex:
         if count and positions[-1] == 0:
             count = _nonzero_prefix(positions)
             del offsets[count:], positions[count:]
-        if not is_trusted and (any(map(le, offsets[1:], offsets)) or any(map(le, positions[1:], positions))):
+        if not is_trusted and (any(map(le, offsets[1:], offsets, strict=False)) or any(map(le, positions[1:], positions, strict=False))):
             return None
         if count and (offsets[0] < 0 or positions[0] < 0 or positions[-1] >= log_size):
             return None
@@ -173,7 +173,7 @@ class TimeIndex:
         del self._offsets[at:]
 
     def dump(self) -> bytes:
-        return b"".join(map(_TIME_ENTRY.pack, self._timestamps, self._offsets))
+        return b"".join(map(_TIME_ENTRY.pack, self._timestamps, self._offsets, strict=True))
 
     @classmethod
     def load(cls, content: bytes, *, is_trusted: bool = False) -> TimeIndex | None:
@@ -199,7 +199,7 @@ class TimeIndex:
             del timestamps[at:], offsets[at:]
         if timestamps and (timestamps[0] < 0 or offsets[0] < 0):
             return None
-        if not is_trusted and (any(map(le, timestamps[1:], timestamps)) or any(map(lt, offsets[1:], offsets))):
+        if not is_trusted and (any(map(le, timestamps[1:], timestamps, strict=False)) or any(map(lt, offsets[1:], offsets, strict=False))):
             return None
         index = cls()
         index._timestamps, index._offsets = timestamps, offsets

@@ -41,7 +41,7 @@ def by_subtopology(tasks: Iterable[Task]) -> list[tuple[str, tuple[int, ...]]]:
 
 
 def _each_role(operation: Callable[[frozenset[Task], frozenset[Task]], frozenset[Task]], left: TaskRoles, right: TaskRoles) -> TaskRoles:
-    return TaskRoles(*map(operation, left, right))
+    return TaskRoles(*map(operation, left, right, strict=True))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,7 +63,7 @@ class StreamsMember(EpochMember):
         return _each_role(frozenset.union, self.assigned, self.revoking)
 
     def owns_only_assigned(self, reported: TaskRoles | None) -> bool:
-        return reported is not None and all(map(frozenset.issubset, reported, self.assigned))
+        return reported is not None and all(map(frozenset.issubset, reported, self.assigned, strict=True))
 
     def reconciled(
         self, target: TaskRoles, target_epoch: int, reported: TaskRoles | None, is_blocked: Callable[[Task, bool], bool]
