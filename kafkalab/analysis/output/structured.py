@@ -28,7 +28,7 @@ _ERROR_NAME: Final = re.compile(r"Error|Exception|\.[A-Z]|^\*")
 _TOPIC: Final = re.compile(r"[A-Za-z0-9._-]{1,249}")
 _NUMBER: Final = re.compile(r"[0-9]{1,18}")
 _STACK_FIELD: Final = re.compile(
-    r"""\b(?:exception|exc_info|stack_?trace|stack|errorVerbose)=(?P<quote>["'])(?P<stack>(?>(?:\\.|(?!(?P=quote))[^\\])*))(?P=quote)?"""
+    r"""\b(?:exception|exc_info|stack_?trace|stack|errorVerbose)=(?P<quote>["'])(?P<stack>(?:\\.|(?!(?P=quote))[^\\])*+)(?P=quote)?"""
 )
 _ESCAPE: Final = re.compile(r"\\(.)")
 _ESCAPED: Final = {"n": "\n", "t": "\t", "r": ""}

@@ -64,7 +64,7 @@ def escape_output(*, only_on_terminal: bool = False) -> None:
         if (stream := unescaped(getattr(sys, name))) is not None:
             setattr(sys, name, stream if only_on_terminal and not stream.isatty() else _EscapingStream(stream))
     if sys.stderr is not None and sys.stderr.isatty():
-        # From Python 3.13, the default hook colors a traceback, and the color codes would be escaped too.
+        # The default hook colors a traceback, and the color codes would be escaped too.
         sys.excepthook = traceback.print_exception
 
 

@@ -20,7 +20,7 @@ from kafkalab.engine.common.words import split_java_options
 JAAS_CONFIG: Final = "sasl.jaas.config"
 _JAAS_OPTION: Final = "-Djava.security.auth.login.config="
 _FLAGS: Final = ("required", "requisite", "sufficient", "optional")
-_QUOTED: Final = r""""((?>(?:\\[\s\S]|[^"\\\n])*))"|'((?>(?:\\[\s\S]|[^'\\\n])*))'"""
+_QUOTED: Final = r""""((?:\\[\s\S]|[^"\\\n])*+)"|'((?:\\[\s\S]|[^'\\\n])*+)'"""
 _ESCAPE: Final = re.compile(r"\\(?:(?P<octal>[0-3][0-7]{2}|[0-7]{1,2})|.)", re.DOTALL)
 _PROPERTY: Final = re.compile(r"\$\{(?:\{.*?(?:\}\}|\Z)|(?P<name>[^}]*+)\}|.*)", re.DOTALL)
 """Matches a reference to a system property. Java leaves ``${{…}}`` and an unclosed reference as they are."""
@@ -34,10 +34,10 @@ class _Syntax(NamedTuple):
 
 
 _JAVA: Final = _Syntax(
-    re.compile(r"(?>(?:\s+|/\*.*?\*/|/(?!\*)[^\n]*)*)", re.DOTALL), re.compile(_QUOTED + r"|([A-Za-z0-9_$.*\xa0-\xff-]+)")
+    re.compile(r"(?:\s+|/\*.*?\*/|/(?!\*)[^\n]*)*+", re.DOTALL), re.compile(_QUOTED + r"|([A-Za-z0-9_$.*\xa0-\xff-]+)")
 )
 """The tokens of Java's StreamTokenizer, in which even a single slash starts a comment."""
-_LENIENT: Final = _Syntax(re.compile(r"(?>(?:\s+|//[^\n]*|/\*.*?\*/)*)", re.DOTALL), re.compile(_QUOTED + r"""|([^\s=;{}"'“”‘’\\]+)"""))
+_LENIENT: Final = _Syntax(re.compile(r"(?:\s+|//[^\n]*|/\*.*?\*/)*+", re.DOTALL), re.compile(_QUOTED + r"""|([^\s=;{}"'“”‘’\\]+)"""))
 """The fallback for text that Java rejects. It allows more characters in unquoted values."""
 
 

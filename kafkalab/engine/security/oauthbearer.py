@@ -9,7 +9,7 @@ from kafkalab.engine.security.failures import HandshakeError, Reason
 from kafkalab.engine.security.mechanism import OAUTHBEARER, SaslStep, check_authorization_id, malformed, unescape_name
 from kafkalab.engine.security.principal import USER, Principal
 
-_FIRST: Final = re.compile(r"n,(?:a=(?P<as>[^,]*))?,\x01(?P<pairs>(?>(?:[A-Za-z]+=[^\x01]+\x01)*))\x01")
+_FIRST: Final = re.compile(r"n,(?:a=(?P<as>[^,]*))?,\x01(?P<pairs>(?:[A-Za-z]+=[^\x01]+\x01)*+)\x01")
 _BEARER: Final = re.compile(r"(?:^|\x01)auth=(?i:bearer) +([-_~+/.a-zA-Z0-9=]+)\x01")
 
 Validate = Callable[[str], tuple[str, int]]

@@ -18,7 +18,7 @@ from kafkalab.engine.security.mechanism import SaslStep, check_authorization_id,
 from kafkalab.engine.security.principal import Principal
 
 MESSAGE_BYTES_MAX: Final = 65_536
-_BASE64: Final = r"(?>(?:[A-Za-z0-9+/]{4})*)(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"
+_BASE64: Final = r"(?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"
 _EXTENSIONS: Final = r"(?:,[A-Za-z]+=[^,]++)*"
 _CLIENT_FIRST: Final = re.compile(rf"n,(?:a=(?P<as>[^,]+))?,(?P<bare>n=(?P<name>[^,]+),r=(?P<nonce>[^,]+)(?P<more>{_EXTENSIONS}))")
 _SERVER_FIRST: Final = re.compile(rf"r=(?P<nonce>[^,]+),s=(?P<salt>{_BASE64}),i=(?P<iterations>[0-9]{{1,18}}){_EXTENSIONS}")

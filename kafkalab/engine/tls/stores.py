@@ -36,9 +36,7 @@ _KEY: Final = "ssl.keystore.key"
 _CHAIN: Final = "ssl.keystore.certificate.chain"
 _KEY_PASSWORD: Final = "ssl.key.password"
 _TRUSTED: Final = "ssl.truststore.certificates"
-# Use an atomic group instead of a possessive quantifier. Possessive quantifiers on groups are buggy before Python 3.11.5, and Debian 12
-# ships an affected version.
-_PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?>(?:[^-]++|-(?!-))*))-----END \1-----")
+_PEM_BLOCK: Final = re.compile(r"-----BEGIN ([A-Z0-9 ]{1,40})-----((?:[^-]++|-(?!-))*+)-----END \1-----")
 _DSA_KEY: Final = bytes.fromhex("06072a8648ce380401")
 """The object identifier for DSA, the default key algorithm in old versions of keytool."""
 DSA_ADVICE: Final = "it contains a DSA key, which Java supports but KafkaLab does not. Generate a new key with keytool -keyalg RSA"

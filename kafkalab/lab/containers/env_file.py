@@ -25,7 +25,7 @@ _NESTED_DEFAULT: Final = re.compile(r"(?<!\$)\$\{\w+:?[-+?][^{}]*\$\{")
 _NAME: Final = r"[\w.\[\]-]+"
 _STATEMENT: Final = re.compile(
     rf"""
-    (?>(?:export[^\S\n]+)?)(?P<name>{_NAME}|'{_NAME}')[^\S\n]*+
+    (?:export[^\S\n]+)?+(?P<name>{_NAME}|'{_NAME}')[^\S\n]*+
     (?:[=:][^\S\n]*+(?:"(?P<double>(?:[^"\\]|\\[\s\S])*+)"|'(?P<single>(?:[^'\\]|\\[\s\S])*+)'|(?!["'])(?P<bare>.*)))?
     [^\S\n]*+(?:\#.*)?$
     """,

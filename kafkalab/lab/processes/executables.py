@@ -51,8 +51,8 @@ def _is_bare_script(path: str) -> bool:
 def find_on_windows(name: str, environment: Mapping[str, str] = os.environ, directory: str = "") -> str | None:
     """Search as ``cmd.exe`` does.
 
-    Gradle, Maven and npm put a shell script without an extension next to their Windows wrapper. ``shutil.which`` returns that script for
-    ``./gradlew`` on Python 3.11, and for ``npm`` on 3.12.0.
+    Gradle, Maven and npm put a shell script without an extension next to their Windows wrapper. Unlike ``shutil.which``, this searches
+    the command's own directory and environment.
     """
     names = [name] if name.lower().endswith(WINDOWS_EXTENSIONS) else [name + extension for extension in WINDOWS_EXTENSIONS]
     directories = [os.curdir]

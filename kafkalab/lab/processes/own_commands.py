@@ -2,20 +2,16 @@
 
 import sys
 import sysconfig
-import threading
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
 _PROGRAM: Final = "kafkalab.exe" if sys.platform == "win32" else "kafkalab"
-_SYSCONFIG_LOCK: Final = threading.Lock()
-"""In Python 3.11, a thread sees only some of sysconfig's variables while another thread is loading them."""
 
 
 def commands_directory() -> Path | None:
     """Return the directory, or None if KafkaLab runs from its source without being installed."""
-    with _SYSCONFIG_LOCK:
-        return next((directory for directory in _candidates() if (directory / _PROGRAM).is_file()), None)
+    return next((directory for directory in _candidates() if (directory / _PROGRAM).is_file()), None)
 
 
 def app_commands_directory() -> Path | None:

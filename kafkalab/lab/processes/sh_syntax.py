@@ -12,16 +12,16 @@ from kafkalab.engine.common.texts import translatable
 
 NESTING_MAX: Final = 20
 _NAME: Final = r"[A-Za-z_][A-Za-z_0-9]*"
-_VARIABLE: Final = rf"\$(?P<name>{_NAME})|\$\{{(?P<braced>{_NAME})(?:(?P<sign>:?-)(?P<default>(?>(?:\$\{{{_NAME}\}}|[^{{}}])*)))?\}}"
+_VARIABLE: Final = rf"\$(?P<name>{_NAME})|\$\{{(?P<braced>{_NAME})(?:(?P<sign>:?-)(?P<default>(?:\$\{{{_NAME}\}}|[^{{}}])*+))?\}}"
 _SUBSTITUTION: Final = r"`|\$[({@*#?$!0-9-]"
 _ESCAPE: Final = r"""\\["'$`&|<>()\#\\]"""
-_QUOTED: Final = r""" '(?P<single>[^']*)' | "(?P<double>(?>(?:\\.|[^"\\])*))" """
+_QUOTED: Final = r""" '(?P<single>[^']*)' | "(?P<double>(?:\\.|[^"\\])*+)" """
 _TOKEN: Final = re.compile(
     rf"""
     (?P<comment> \#.* )
   | (?P<redirection> [0-9]? (?: [<>]&[0-9] | >> | > | <(?!<) ) )
   | (?P<operator> && | \|\| | [|()] | ;(?=\s|$) )
-  | (?P<word> (?>(?: {_ESCAPE} | {_QUOTED} | {_VARIABLE} | (?!{_SUBSTITUTION}|\\\s|;(?:\s|$)) [^\s&|<>()"'] )+) )
+  | (?P<word> (?: {_ESCAPE} | {_QUOTED} | {_VARIABLE} | (?!{_SUBSTITUTION}|\\\s|;(?:\s|$)) [^\s&|<>()"'] )++ )
   | (?P<other> << | \$. | \S )
     """,
     re.VERBOSE,

@@ -4,13 +4,13 @@ import re
 from dataclasses import dataclass, field
 from typing import Final
 
-_PARENTHESES: Final = r"\((?>(?:[^()]|\((?:[^()]|\([^()]*\))*\))*)\)"
-EXPANSION: Final = rf"\${_PARENTHESES}|`[^`]*`|\$\{{(?>(?:[^{{}}]|\{{[^{{}}]*\}})*)\}}|\$(?:[A-Za-z_][A-Za-z0-9_]*|[0-9@*#?!$])"
-DOUBLE_QUOTED: Final = rf'"(?>(?:\\.|{EXPANSION}|[^"])*)"?'
+_PARENTHESES: Final = r"\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*+\)"
+EXPANSION: Final = rf"\${_PARENTHESES}|`[^`]*`|\$\{{(?:[^{{}}]|\{{[^{{}}]*\}})*+\}}|\$(?:[A-Za-z_][A-Za-z0-9_]*|[0-9@*#?!$])"
+DOUBLE_QUOTED: Final = rf'"(?:\\.|{EXPANSION}|[^"])*+"?'
 ANSI_QUOTED: Final = r"\$'(?:\\.|[^'\\])*+'"
 _ESCAPED_SPACE: Final = r"(?<=\S)\\[ ](?!\s|--)"
 WORD: Final = re.compile(
-    rf"""(?>(?:{ANSI_QUOTED}|'[^']*'?|{DOUBLE_QUOTED}|{EXPANSION}|={_PARENTHESES}|\\\S|{_ESCAPED_SPACE}|[^\s;&|<>()\\])+)""", re.DOTALL
+    rf"""(?:{ANSI_QUOTED}|'[^']*'?|{DOUBLE_QUOTED}|{EXPANSION}|={_PARENTHESES}|\\\S|{_ESCAPED_SPACE}|[^\s;&|<>()\\])++""", re.DOTALL
 )
 # YAML folds the line break after a backslash into a space, and an option never starts a command. Both are treated as continuations.
 _TOKEN: Final = re.compile(
