@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
     Replica = DescribeQuorumResponse.CurrentVoter | DescribeQuorumResponse.Observer
 
-_ZERO_ID: Final = uuid.UUID(int=0)
+_ZERO_ID: Final = uuid.NIL
 _VOTERS_HINT: Final = "describe --replication shows the nodes with their directory ids and roles."
 _CAUSES: Final[Mapping[int, str]] = {
     Errors.UNSUPPORTED_VERSION: "Voters can only change with kraft.version 1; a quorum from controller.quorum.voters is fixed.",

@@ -3,6 +3,7 @@
 from array import array
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
+from itertools import batched
 from operator import sub
 from typing import NamedTuple
 
@@ -129,7 +130,7 @@ class Spans:
             else:
                 merged.append([start, end, size, at_ms])
         while len(merged) > max(1, spans_max // 4):
-            pairs = [merged[at : at + 2] for at in range(0, len(merged), 2)]
+            pairs = batched(merged, 2, strict=False)
             merged = [[pair[0][0], pair[-1][1], sum(span[2] for span in pair), pair[0][3]] for pair in pairs]
         for column, values in zip(self._columns, zip(*merged, strict=True), strict=True):
             column[:old] = array("q", values)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
 
-ZERO_UUID: Final = uuid.UUID(int=0)
+ZERO_UUID: Final = uuid.NIL
 METADATA_TOPIC_ID: Final = uuid.UUID(int=1)
 """The topic id of ``__cluster_metadata``."""
 METADATA_TOPIC: Final = "__cluster_metadata"

@@ -33,9 +33,7 @@ class _Syntax(NamedTuple):
     text: re.Pattern[str]
 
 
-_JAVA: Final = _Syntax(
-    re.compile(r"(?:\s+|/\*.*?\*/|/(?!\*)[^\n]*)*+", re.DOTALL), re.compile(_QUOTED + r"|([A-Za-z0-9_$.*\xa0-\xff-]+)")
-)
+_JAVA: Final = _Syntax(re.compile(r"(?:\s+|/\*.*?\*/|/(?!\*)[^\n]*)*+", re.DOTALL), re.compile(_QUOTED + r"|([A-Za-z0-9_$.*\xa0-\xff-]+)"))
 """The tokens of Java's StreamTokenizer, in which even a single slash starts a comment."""
 _LENIENT: Final = _Syntax(re.compile(r"(?:\s+|//[^\n]*|/\*.*?\*/)*+", re.DOTALL), re.compile(_QUOTED + r"""|([^\s=;{}"'“”‘’\\]+)"""))
 """The fallback for text that Java rejects. It allows more characters in unquoted values."""

@@ -19,7 +19,7 @@ NAME_LENGTH_MAX: Final = 255
 # These patterns match only the names that a broker generates. They have to be strict, because unrelated directories may have similar names.
 _DELETED: Final = re.compile(r".+-\d+\.[0-9a-f]{32}-delete")
 _FUTURE: Final = re.compile(r"(?P<partition>.+-\d+)\.[0-9a-f]{32}-future")
-_NO_TOPIC_ID: Final = uuid.UUID(int=0)
+_NO_TOPIC_ID: Final = uuid.NIL
 
 
 def parse_partition_name(name: str) -> TopicPartition | None:

@@ -4,6 +4,7 @@ Positions depend on names and on the number of problems, but not on rates or lag
 """
 
 from collections.abc import Sequence
+from itertools import batched
 from math import ceil
 from typing import Final
 
@@ -164,9 +165,9 @@ class SummaryDrawing:
         room = self.drawing.width - 2 * MARGIN + GAP
         columns = max(int(room // (self._chip_width(chips) + GAP)), 1)
         step = room // columns
-        for start in range(0, len(chips), columns):
+        for row in batched(chips, columns, strict=False):
             line = self._next_line(LINE_HEIGHT)
-            for column, chip in enumerate(chips[start : start + columns]):
+            for column, chip in enumerate(row):
                 self._add_chip(chip, Box(line.x + column * step, line.y, step - GAP, LINE_HEIGHT))
 
     def _add_chip(self, chip: Chip, box: Box) -> None:

@@ -7,7 +7,7 @@ back below the graph. Sizes are in pixels.
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import batched, pairwise
 from typing import Final, NamedTuple
 
 from kafkalab.ui.features.streams.graph import Edge, GraphNode, TopologyGraph
@@ -96,8 +96,7 @@ def _member_boxes(graph: TopologyGraph, node: GraphNode, sizes: Mapping[GraphNod
     members = graph.steps[node].members if node in graph.steps else []
     boxes = {}
     y = sizes[node].height
-    for first in range(0, len(members), MEMBERS_IN_ROW):
-        row = members[first : first + MEMBERS_IN_ROW]
+    for row in batched(members, MEMBERS_IN_ROW, strict=False):
         height = max(sizes[member].height for member in row)
         x: float = GAP
         for member in row:
