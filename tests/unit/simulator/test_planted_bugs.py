@@ -44,11 +44,10 @@ def _case(bug: PlantedBug) -> Any:
     """The usual run covers only the bugs that one particular seed exposes, so that a single bug-free baseline run is enough."""
     name = bug.name.replace(" ", "-")
     is_cheap = (bug.seed, bug.settings) == (1, SHORT)
-    return pytest.param(bug, id=name) if is_cheap else thorough(bug, id=name)
+    return pytest.param(bug, id=name, marks=pytest.mark.integration) if is_cheap else thorough(bug, id=name)
 
 
 @pytest.mark.parametrize("bug", [_case(bug) for bug in ALL_BUGS])
-@pytest.mark.thorough
 def test_planted_bug_is_found(bug: PlantedBug) -> None:
     for seed in chain([bug.seed], range(1, SEEDS_MAX + 1)):
         with planted(bug):
