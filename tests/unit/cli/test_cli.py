@@ -87,6 +87,13 @@ def test_importing_the_package_is_cheap_and_provides_lab() -> None:
 
 
 @pytest.mark.integration
+def test_a_running_lab_has_imported_neither_typer_nor_pydantic() -> None:
+    code = "import sys, kafkalab\nwith kafkalab.Lab(brokers=1, controllers=1): print({'typer', 'pydantic'} & set(sys.modules))"
+    done = python("-c", code)
+    assert done.stdout.strip() == "set()", done.stderr
+
+
+@pytest.mark.integration
 def test_help_and_version_are_fast_and_complete() -> None:
     done = python("-m", "kafkalab", "serve", "--help")
     options = "--brokers --controllers --combined --port --data-dir --config --config-file --isolation --log-dirs --orders"
