@@ -1,6 +1,6 @@
 """Resolves the jars for Kafka Connect and the WordCount example with Maven, and writes the jar lists and checksums to ``resources/java``.
 
-python packaging/generators/pin_jars.py 4.3.1
+python packaging/generators/pin_jars.py 4.4.0
 """
 
 import argparse
@@ -9,11 +9,9 @@ from pathlib import Path
 
 from tests.support.apache.maven import ARTIFACTS, REPOSITORY, resolve
 
-LOGGER = "org.slf4j:slf4j-simple:1.7.36"
-NEWER = {"word-count": ("org.apache.kafka:kafka-streams:4.4.0", "org.apache.kafka:kafka-clients:4.4.0")}
-"""Artifacts that are pinned to a newer version. Kafka Streams sends its topology description only in 4.4 and later, but the 4.4 examples
-are not on Maven Central.
-"""
+LOGGER = "org.slf4j:slf4j-simple:2.0.20"
+NEWER = {"word-count": ("com.fasterxml.jackson.core:jackson-databind:2.23.1",)}
+"""Artifacts that are pinned to a newer version than Kafka's, because the exercises' Java starters use them directly."""
 
 
 def line_of(jar: Path) -> str:
@@ -26,7 +24,8 @@ def main(version: str) -> None:
     # Resolve all lists before writing any, so that a failure cannot leave them at different versions.
     lists = {}
     for name, artifacts in ARTIFACTS.items():
-        jars = resolve([*NEWER.get(name, ()), *(f"org.apache.kafka:{artifact}:{version}" for artifact in artifacts), LOGGER])
+        # Of two versions at the same depth, Maven takes the first. So the logger comes first, to get its own version of slf4j-api.
+        jars = resolve([LOGGER, *NEWER.get(name, ()), *(f"org.apache.kafka:{artifact}:{version}" for artifact in artifacts)])
         head = f"# Coordinates, bytes and SHA-256. Written by: python packaging/generators/pin_jars.py {version}\n"
         lists[name] = head + "".join(map(line_of, jars))
     for name, text in lists.items():

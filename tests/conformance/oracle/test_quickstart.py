@@ -91,7 +91,7 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
         run(f"echo This is my first event | bin/kafka-console-producer.sh --topic quickstart-events {at}")
         assert run(f"{consume} --topic quickstart-events --max-messages 1") == "This is my first event\n"
 
-        run('echo "plugin.path=libs/connect-file-4.3.1.jar" >> config/connect-standalone.properties')
+        run('echo "plugin.path=libs/connect-file-4.4.0.jar" >> config/connect-standalone.properties')
         run(r"printf 'foo\nbar\n' > test.txt")
         configs = " ".join(f"config/connect-{name}.properties" for name in ("standalone", "file-source", "file-sink"))
         with terminal(f"bin/connect-standalone.sh {configs}", 130):

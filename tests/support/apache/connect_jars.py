@@ -12,7 +12,7 @@ from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.lab.java.jars import pinned_jars
 from tests.support.apache.maven import ARTIFACTS, REPOSITORY, resolve
 
-LOG4J = [f"org.apache.logging.log4j:log4j-{name}:2.25.4" for name in ("core", "slf4j-impl")]
+LOG4J = [f"org.apache.logging.log4j:log4j-{name}:2.26.1" for name in ("core", "slf4j-impl")]
 
 
 def provide_jars(kind: JavaKind) -> list[Path]:
@@ -25,7 +25,7 @@ def provide_jars(kind: JavaKind) -> list[Path]:
 def fill_libs(kafka_home: Path) -> None:
     """Populate ``libs`` as in Kafka's distribution. All jars come from a single release, and logging goes through Log4j."""
     (libs := kafka_home / "libs").mkdir()
-    for jar in resolve([*(f"org.apache.kafka:{name}:4.3.1" for names in ARTIFACTS.values() for name in names), *LOG4J]):
+    for jar in resolve([*(f"org.apache.kafka:{name}:4.4.0" for names in ARTIFACTS.values() for name in names), *LOG4J]):
         shutil.copy(jar, libs)
 
 

@@ -49,7 +49,7 @@ def test_the_users_heap_options_replace_ours(monkeypatch: pytest.MonkeyPatch) ->
 
 
 def test_the_pinned_lists_have_the_sizes_that_the_manual_gives() -> None:
-    assert [megabytes_of(pinned_jars(kind)) for kind in JavaKind] == [34, 94]
+    assert [megabytes_of(pinned_jars(kind)) for kind in JavaKind] == [33, 94]
 
 
 @pytest.mark.integration
