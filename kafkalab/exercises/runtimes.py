@@ -77,8 +77,7 @@ def maven_project() -> str:
   <artifactId>exercise</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.source>{VERSION_MIN}</maven.compiler.source>
-    <maven.compiler.target>{VERSION_MIN}</maven.compiler.target>
+    <maven.compiler.release>${{java.specification.version}}</maven.compiler.release>
   </properties>
   <build><sourceDirectory>.</sourceDirectory></build>
   <dependencies>
@@ -109,4 +108,5 @@ def _java(arguments: Sequence[str]) -> Invocation:
     paths = {jar: jar.find() for jar in _client_jars()}
     if missing := [jar for jar, path in paths.items() if path is None]:
         raise JarsMissing(translatable("The Java client's JARs ({size} MB) must be downloaded first.").format(size=megabytes_of(missing)))
-    return Invocation([java.path, *_JAVA_OPTIONS, *arguments], {"CLASSPATH": os.pathsep.join(map(str, paths.values()))})
+    command = [java.path, *java.access_options, *_JAVA_OPTIONS, *arguments]
+    return Invocation(command, {"CLASSPATH": os.pathsep.join(map(str, paths.values()))})

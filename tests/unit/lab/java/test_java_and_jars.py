@@ -48,6 +48,12 @@ def test_the_users_heap_options_replace_ours(monkeypatch: pytest.MonkeyPatch) ->
     assert [word for word in JavaRuntime("java", 17).command([], "Main", [], Path()) if word.startswith("-Xm")] == ["-Xms1G", "-Xmx2G"]
 
 
+@pytest.mark.parametrize(("version", "is_given"), [(17, False), (22, False), (23, True), (25, True)])
+def test_only_a_java_that_knows_the_option_is_allowed_unsafe_memory_access(version: int, is_given: bool) -> None:
+    command = JavaRuntime("java", version).command([], "Main", [], Path())
+    assert ("--sun-misc-unsafe-memory-access=allow" in command) is is_given
+
+
 def test_the_pinned_lists_have_the_sizes_that_the_manual_gives() -> None:
     assert [megabytes_of(pinned_jars(kind)) for kind in JavaKind] == [33, 94]
 
