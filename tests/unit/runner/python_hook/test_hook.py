@@ -1,4 +1,4 @@
-"""The hook in real Python processes."""
+"""The hook in real Python processes, of this version and of the oldest that it supports."""
 
 import os
 import socket
@@ -15,6 +15,7 @@ from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.python_hook import PythonHook
+from tests.support.other_pythons import OLDEST_USER_PYTHON, require_python
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.integration
@@ -24,6 +25,12 @@ from confluent_kafka import Message
 
 def records(count):
     return [Message(topic="orders", partition=0, offset=offset) for offset in range(count)]
+"""
+STAND_IN_CLIENT = """
+class Message:
+    def __init__(self, topic, partition, offset):
+        self.topic, self.partition, self.offset = lambda: topic, lambda: partition, lambda: offset
+        self.error = self.latency = lambda: None
 """
 FAILURES = """
     import logging, sys, threading, traceback
@@ -98,9 +105,23 @@ def hook(tmp_path: Path) -> Iterator[PythonHook]:
         yield hook
 
 
-def write(directory: Path, program: str) -> list[str]:
+@pytest.fixture(params=["current", "oldest"])
+def python(request: pytest.FixtureRequest, tmp_path: Path) -> str:
+    if request.param == "current":
+        return sys.executable
+    # That Python does not have our packages.
+    client = tmp_path / "confluent_kafka"
+    client.mkdir()
+    (client / "__init__.py").write_text("from .cimpl import Message", encoding="utf-8")
+    (client / "cimpl.py").write_text(STAND_IN_CLIENT, encoding="utf-8")
+    return require_python(OLDEST_USER_PYTHON)
+
+
+def write(python: str, directory: Path, program: str) -> list[str]:
     (directory / "billing.py").write_text(dedent(program).lstrip("\n"), encoding="utf-8")
-    return [sys.executable, "-X", "dev", str(directory / "billing.py")]
+    # In Python 3.8's development mode, every forked child crashes at its exit.
+    checks = ["-X", "dev"] if python == sys.executable else ["-W", "default"]
+    return [python, *checks, str(directory / "billing.py")]
 
 
 def run(command: list[str], hook: PythonHook | None, **variables: str) -> tuple[int, str, str]:
@@ -115,8 +136,8 @@ def exceptions_in(output: str, hook: PythonHook) -> list[PrintedException]:
     return [hook.complete(each.exception) for each in found]
 
 
-def test_names_the_records_of_exceptions_and_changes_no_output(tmp_path: Path, hook: PythonHook) -> None:
-    command = write(tmp_path, FAILURES)
+def test_names_the_records_of_exceptions_and_changes_no_output(python: str, tmp_path: Path, hook: PythonHook) -> None:
+    command = write(python, tmp_path, FAILURES)
 
     status, stdout, stderr = run(command, hook)
     exceptions = exceptions_in(stderr, hook)
@@ -135,7 +156,9 @@ def test_names_the_records_of_exceptions_and_changes_no_output(tmp_path: Path, h
 
 
 @pytest.mark.parametrize(("handler", "is_caught"), [("raise", False), ("traceback.print_exc()", True)])
-def test_knows_an_uncaught_exception_that_follows_a_logged_error(tmp_path: Path, hook: PythonHook, handler: str, is_caught: bool) -> None:
+def test_knows_an_uncaught_exception_that_follows_a_logged_error(
+    python: str, tmp_path: Path, hook: PythonHook, handler: str, is_caught: bool
+) -> None:
     program = f"""
         import logging, traceback
 
@@ -146,14 +169,14 @@ def test_knows_an_uncaught_exception_that_follows_a_logged_error(tmp_path: Path,
             {handler}
     """
 
-    _, _, stderr = run(write(tmp_path, program), hook)
+    _, _, stderr = run(write(python, tmp_path, program), hook)
     [exception] = exceptions_in(stderr, hook)
 
     assert exception.is_caught is is_caught
 
 
 @pytest.mark.parametrize("method", ["spawn"] if sys.platform == "win32" else ["spawn", "fork"])
-def test_works_in_child_processes_without_a_warning(tmp_path: Path, hook: PythonHook, method: str) -> None:
+def test_works_in_child_processes_without_a_warning(python: str, tmp_path: Path, hook: PythonHook, method: str) -> None:
     program = f"""
         import multiprocessing
         from fetched import records
@@ -169,7 +192,7 @@ def test_works_in_child_processes_without_a_warning(tmp_path: Path, hook: Python
             print(child.pid)
     """
 
-    _, stdout, stderr = run(write(tmp_path, program), hook)
+    _, stdout, stderr = run(write(python, tmp_path, program), hook)
     [exception] = exceptions_in(stderr, hook)
 
     assert exception.pid == int(stdout)
@@ -177,7 +200,7 @@ def test_works_in_child_processes_without_a_warning(tmp_path: Path, hook: Python
     assert "fork()" not in stderr
 
 
-def test_names_the_argument_of_a_task_whose_exception_is_logged_later(tmp_path: Path, hook: PythonHook) -> None:
+def test_names_the_argument_of_a_task_whose_exception_is_logged_later(python: str, tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import asyncio, logging
         from fetched import records
@@ -193,7 +216,7 @@ def test_names_the_argument_of_a_task_whose_exception_is_logged_later(tmp_path: 
         asyncio.run(main())
     """
 
-    _, _, stderr = run(write(tmp_path, program), hook)
+    _, _, stderr = run(write(python, tmp_path, program), hook)
 
     assert [exception.held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 1)]
 
@@ -201,7 +224,9 @@ def test_names_the_argument_of_a_task_whose_exception_is_logged_later(tmp_path: 
 @pytest.mark.parametrize(
     "ending", ["raise", "traceback.print_exc(); break", "print(traceback.format_exc(), file=sys.stderr); break"], ids=lambda text: text[:9]
 )
-def test_an_equal_exception_that_went_to_a_file_is_not_taken_for_the_last(tmp_path: Path, hook: PythonHook, ending: str) -> None:
+def test_an_equal_exception_that_went_to_a_file_is_not_taken_for_the_last(
+    python: str, tmp_path: Path, hook: PythonHook, ending: str
+) -> None:
     program = f"""
         import logging, os, sys, traceback
         from fetched import records
@@ -217,12 +242,12 @@ def test_an_equal_exception_that_went_to_a_file_is_not_taken_for_the_last(tmp_pa
                 logging.exception("skipped")
     """
 
-    _, _, stderr = run(write(tmp_path, program), hook)
+    _, _, stderr = run(write(python, tmp_path, program), hook)
 
     assert [exception.last_held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 3)]
 
 
-def test_a_worker_that_fails_after_the_crash_is_not_taken_for_it(tmp_path: Path, hook: PythonHook) -> None:
+def test_a_worker_that_fails_after_the_crash_is_not_taken_for_it(python: str, tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import logging, os, threading
         from fetched import records
@@ -243,12 +268,12 @@ def test_a_worker_that_fails_after_the_crash_is_not_taken_for_it(tmp_path: Path,
         handle(records(4)[1])
     """
 
-    _, _, stderr = run(write(tmp_path, program), hook)
+    _, _, stderr = run(write(python, tmp_path, program), hook)
 
     assert [exception.last_held_record for exception in exceptions_in(stderr, hook)] == [("orders", 0, 1)]
 
 
-def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
+def test_locates_a_hung_task(python: str, tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import asyncio
         from fetched import records
@@ -265,7 +290,7 @@ def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
 
         asyncio.run(main())
     """
-    with subprocess.Popen(write(tmp_path, program), env=os.environ | hook.environment(os.environ)) as process:
+    with subprocess.Popen(write(python, tmp_path, program), env=os.environ | hook.environment(os.environ)) as process:
         try:
             sample = wait_for(lambda: (found := hook.sample(process.pid)) and found.record and found, "a sample")
         finally:
@@ -277,15 +302,15 @@ def test_locates_a_hung_task(tmp_path: Path, hook: PythonHook) -> None:
     assert sample.record == ("orders", 0, 2)
 
 
-def test_runs_the_sitecustomize_that_it_hides(tmp_path: Path, hook: PythonHook) -> None:
+def test_runs_the_sitecustomize_that_it_hides(python: str, tmp_path: Path, hook: PythonHook) -> None:
     (tmp_path / "sitecustomize.py").write_text("NAME = 'own'", encoding="utf-8")
-    command = write(tmp_path, "import sitecustomize, sys; print(sitecustomize.NAME, sys.path)")
+    command = write(python, tmp_path, "import sitecustomize, sys; print(sitecustomize.NAME, sys.path)")
 
     assert run(command, hook, PYTHONPATH=str(tmp_path)) == run(command, None, PYTHONPATH=str(tmp_path))
 
 
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
-def test_the_sampling_thread_runs_before_the_program_can_end(tmp_path: Path, hook: PythonHook) -> None:
+def test_the_sampling_thread_runs_before_the_program_can_end(python: str, tmp_path: Path, hook: PythonHook) -> None:
     # Nothing else runs between the hook and the first line of a forked child.
     program = """
         import os, sys
@@ -294,10 +319,10 @@ def test_the_sampling_thread_runs_before_the_program_can_end(tmp_path: Path, hoo
         else:
             print(len(sys._current_frames()))
     """
-    assert run(write(tmp_path, program), hook) == (0, "2\n", "")
+    assert run(write(python, tmp_path, program), hook) == (0, "2\n", "")
 
 
-def test_a_program_continues_when_kafkalab_has_gone(tmp_path: Path, hook: PythonHook) -> None:
+def test_a_program_continues_when_kafkalab_has_gone(python: str, tmp_path: Path, hook: PythonHook) -> None:
     program = """
         import signal, traceback
         if hasattr(signal, "SIGPIPE"):
@@ -312,7 +337,7 @@ def test_a_program_continues_when_kafkalab_has_gone(tmp_path: Path, hook: Python
     """
     pipe = subprocess.PIPE
     environment = os.environ | hook.environment(os.environ)
-    with subprocess.Popen(write(tmp_path, program), env=environment, stdin=pipe, stdout=pipe, stderr=pipe) as process:
+    with subprocess.Popen(write(python, tmp_path, program), env=environment, stdin=pipe, stdout=pipe, stderr=pipe) as process:
         assert process.stdout is not None
         process.stdout.readline()
         hook.close()
