@@ -65,6 +65,15 @@ _IN_JAVA: Final = Sample(JAVA, "java", "java.lang.NumberFormatException", "bad a
 _IN_NODE: Final = Sample(NODE, "node", "TypeError", "no amount", "billing.mjs:16 charge")
 _IN_GO: Final = Sample(GO, "go", "panic", "no amount", "billing.go:16 main.(*Billing).charge")
 _IN_DOTNET: Final = Sample(DOTNET, "dotnet", "System.FormatException", "bad amount", "Billing.cs:16 Billing.Charge")
+_LAZY_MESSAGE: Final = "lazy import of 'rules' raised an exception during resolution"
+_LAZY_NOTE: Final = _python("<module>", 3, "lazy import rules", f"ImportError: {_LAZY_MESSAGE}")
+_NO_MODULE: Final = Sample(
+    _python("charge", 16, "rules.apply()", "ModuleNotFoundError: No module named 'rules'"),
+    "python",
+    "ModuleNotFoundError",
+    "No module named 'rules'",
+    "billing.py:16 charge",
+)
 
 SAMPLES: Final = {
     "python": _IN_PYTHON,
@@ -150,6 +159,36 @@ KeyError: 'CHF'""",
                 ],
             }
         )
+    ),
+    "python-lazy-import": _NO_MODULE._replace(text=f"{_LAZY_NOTE}{_DIRECT}{_NO_MODULE.text}"),
+    "python-lazy-import-used-by-library": _NO_MODULE._replace(
+        text=_LAZY_NOTE + _DIRECT + _python("load", 9, "getattr(module, name)", f"ModuleNotFoundError: {_NO_MODULE.message}", _LIBRARY),
+        place="billing.py:3 <module>",
+    ),
+    "python-lazy-import-structlog": _NO_MODULE._replace(
+        text=json.dumps(
+            {
+                "level": "error",
+                "event": "failed",
+                "exception": [
+                    {
+                        "exc_type": "ModuleNotFoundError",
+                        "exc_value": _NO_MODULE.message,
+                        "frames": [{"filename": "billing.py", "lineno": 16, "name": "charge"}],
+                    },
+                    {
+                        "exc_type": "ImportError",
+                        "exc_value": _LAZY_MESSAGE,
+                        "is_cause": True,
+                        "frames": [{"filename": "billing.py", "lineno": 3, "name": "<module>"}],
+                    },
+                ],
+            }
+        )
+    ),
+    "python-other-interpreter": _IN_PYTHON._replace(
+        text=_python("main", 30, "other.call(charge)", "concurrent.interpreters.ExecutionFailed: KeyError: 'CHF'")
+        + f"\n\nUncaught in the interpreter:\n\n{PYTHON}"
     ),
     "java": _IN_JAVA,
     "java-uncaught": _IN_JAVA._replace(text=f'Exception in thread "main" {JAVA}'),

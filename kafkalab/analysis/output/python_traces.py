@@ -15,10 +15,15 @@ MARGIN: Final = " \t|>"
 _HEADING: Final = "Traceback (most recent call last)"
 _DIRECT_CAUSE: Final = "The above exception was the direct cause"
 _DURING_HANDLING: Final = "During handling of the above exception"
+_IN_INTERPRETER: Final = "Uncaught in the interpreter:"
+_LAZY_IMPORT: Final = re.compile(r"lazy import of '[^']++' raised an exception during resolution")
 _EXCEPTION: Final = re.compile(r"([^\W\d][\w.<>]*+)(?:: ?(.*+))?")
 _GROUP_RULE: Final = re.compile(r"(\+-)?\+-{8,}+(?: (?:\d++|\.\.\.) -++)?")
 _GROUP_MARGIN: Final = re.compile(r"^ ++\| ?")
-_DETAIL: Final = re.compile(r"(?:DETAIL|HINT|CONTEXT|LINE \d++): |\[(?:SQL|parameters): |\(Background on |Failed validating |On instance")
+_DETAIL: Final = re.compile(
+    r"(?:DETAIL|HINT|CONTEXT|LINE \d++): |\[(?:SQL|parameters): |\(Background on |Failed validating |On instance"
+    r"|when serializing |lazy import of '[^']++' declared in "
+)
 _VALIDATION: Final = re.compile(r"\d++ validation errors? for ")
 _THREAD_STARTS: Final = ("_bootstrap", "_bootstrap_inner")
 _OUTERMOST_FUNCTIONS: Final = ("<module>", "_run_module_as_main", *_THREAD_STARTS)
@@ -34,6 +39,12 @@ def python_frame(text: str) -> Frame | None:
     return Frame(found[1] or found[4], int(found[2] or found[5]), found[3] or found[6] or "")
 
 
+def is_lazy_import_note(exception_type: str, message: str) -> bool:
+    """Whether an exception only shows where a failed lazy import was declared. Python attaches it to the real one as its cause."""
+    # Rich wraps a long message.
+    return exception_type == "ImportError" and _LAZY_IMPORT.match(" ".join(message.split())) is not None
+
+
 def _without_margin(lines: Sequence[str]) -> list[str]:
     return [_GROUP_MARGIN.sub("", line) for line in lines]
 
@@ -43,7 +54,8 @@ class PythonTrace(Trace):
         super().__init__("python")
         self._chain: Cause | None = None
         """The root cause of the exceptions that are complete."""
-        self._group_frames: list[Frame] = []
+        self._outer_frames: list[Frame] = []
+        """The frames of the group, or of the call into another interpreter, that the exception came from."""
         self._current = Cause()
         self._link = ""
         """How the current exception follows from the one before it."""
@@ -56,6 +68,8 @@ class PythonTrace(Trace):
         self._last_frame = Frame("", 0, "")
         self._frame_count = 0
         self._is_in_group = False
+        self._type_in_interpreter = ""
+        """While the tracebacks of another interpreter are being read, the type that ends them."""
         self._is_skipping_members = False
         self._has_heading = False
         self._read_heading(before)
@@ -87,6 +101,9 @@ class PythonTrace(Trace):
             return self._read_link(line, content, undecided)
         elif self._is_skipping_members:
             return Step.ENDED
+        elif content == _IN_INTERPRETER and self._current.type.endswith("ExecutionFailed"):
+            self._enter_interpreter(line)
+            return Step.TAKEN
         elif self._current.type:
             return self._read_message(line, content, undecided)
         else:
@@ -124,7 +141,7 @@ class PythonTrace(Trace):
     def _add_frame(self, frame: Frame, line: str) -> None:
         # Loguru also prints the frames outside the handler, and marks the one that has caught the exception.
         is_outermost = not self._frame_count or line.startswith(">")
-        if is_outermost and not self._is_in_group:
+        if is_outermost and not self._is_in_group and not self._type_in_interpreter:
             self._first_function = frame.function
         self._frame_count += 1
         self._ends_in_raise = False
@@ -152,21 +169,42 @@ class PythonTrace(Trace):
         self._link = content
         self._has_heading = True
         self._is_skipping_members = False
+        self._is_in_group &= bool(_GROUP_MARGIN.match(line))
+        if not self._is_in_group and not self._type_in_interpreter:
+            self._add_outer_frames()
         self._add_text([line, ""])
         return Step.TAKEN
+
+    def _enter_interpreter(self, line: str) -> None:
+        """``ExecutionFailed`` only quotes an exception of another interpreter, whose traceback follows it."""
+        quoted_type = self._current.message.partition(":")[0]
+        self._descend()
+        self._type_in_interpreter = quoted_type.rpartition(".")[2]
+        self._add_text(["", line, ""])
 
     def _read_group_rule(self, *, is_first: bool) -> None:
         """The first member of a group is its cause: in a task group, the others often fail because of it."""
         if is_first and not self._is_skipping_members:
-            self._group_frames = self._current.frames or self._group_frames
-            self._complete_current()
-            self._chain = None
-            self._link = ""
+            self._descend()
             self._is_in_group = True
         else:
             self._is_skipping_members = True
 
+    def _descend(self) -> None:
+        """Replace the current exception with the one that it contains, which comes next."""
+        self._outer_frames = self._current.frames or self._outer_frames
+        self._complete_current()
+        self._chain = None
+        self._link = ""
+
+    def _add_outer_frames(self) -> None:
+        if self._chain is not None:
+            self._chain.frames += self._outer_frames
+        self._outer_frames = []
+
     def _complete_current(self) -> None:
+        if self._current.type.rpartition(".")[2] == self._type_in_interpreter:
+            self._type_in_interpreter = ""
         if self._current.type:
             self._chain = self._joined(self._chain, self._current) if self._chain else self._current
         self._handler = self._first_function
@@ -176,6 +214,8 @@ class PythonTrace(Trace):
 
     def _joined(self, first: Cause, second: Cause) -> Cause:
         """The exception that describes two chained ones."""
+        if is_lazy_import_note(first.type, first.message):
+            return Cause(second.type, second.message, second.frames or first.frames)
         # "During handling" does not say that the first exception caused the second. Often the first was expected, like a cache miss,
         # so the second counts. But a handler that itself raises has made a wrapper without "from". That matters only if the
         # application is involved, since libraries hide their internal exceptions in this way.
@@ -193,9 +233,7 @@ class PythonTrace(Trace):
 
     def _root(self) -> Cause | None:
         self._complete_current()
-        if self._chain is None:
-            return None
-        self._chain.frames += self._group_frames
+        self._add_outer_frames()
         return self._chain
 
     def _is_caught(self, root: Cause) -> bool:

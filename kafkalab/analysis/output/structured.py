@@ -8,6 +8,7 @@ from typing import Any, Final, NamedTuple
 from kafkalab.analysis.output.frames import FRAME_LENGTH_MAX, Frame, own_location
 from kafkalab.analysis.output.log_lines import reports_failure, starts_entry
 from kafkalab.analysis.output.positions import is_about_other_offset, only_position, positions_in
+from kafkalab.analysis.output.python_traces import is_lazy_import_note
 from kafkalab.analysis.output.text_reader import read_text
 from kafkalab.analysis.output.trace import MESSAGE_LENGTH_MAX, TYPE_LENGTH_MAX, Cause, shortened
 from kafkalab.engine.telemetry.evidence import CodeLocation, Language, PrintedException, RecordPosition
@@ -172,6 +173,8 @@ def _from_fields(errors: list[_Error], top: _Object) -> PrintedException | None:
     root = errors[0]
     wrapper = ""
     for error in errors[1:]:
+        if is_lazy_import_note(error.type, error.message):
+            continue
         if error.source.key in ("cause", "causedby") or error.source.fields.get("iscause") or error.source.key == root.source.key:
             wrapper = Cause(root.type, root.message).as_wrapper_of(Cause(error.type, error.message)) or wrapper
             root = error
