@@ -52,7 +52,7 @@ class Sightings:
         The order decides only between exceptions with the same type, line and message. It is off if one was printed twice or not at
         all, so ask ``newest_after`` for the occurrence that certainly came last.
         """
-        message = digest(printed.message)
+        message = digest(printed.short_type, printed.message)
         with self._lock:
             oldest_s = self._clock() - SIGHTING_LIFETIME_S
             matches = [sighting for sighting in self._waiting if sighting.at_s >= oldest_s and _matches(sighting, printed, message)]
@@ -71,7 +71,7 @@ class Sightings:
 
     def newest_after(self, taken: Sighting, printed: PrintedException) -> Sighting:
         """Return the last of a process's equal exceptions, which may be the taken one. Workers that fail after a crash do not count."""
-        message = digest(printed.message)
+        message = digest(printed.short_type, printed.message)
         with self._lock:
             own = [sighting for sighting in self._waiting if sighting.process == taken.process and sighting.at_s >= taken.at_s]
         equal = [taken, *(sighting for sighting in own if _matches(sighting, printed, message))]

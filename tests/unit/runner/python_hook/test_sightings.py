@@ -12,7 +12,7 @@ PRINTED = PrintedException("shop.Declined", "card", "python", CodeLocation("/sho
 
 def see(sightings: Sightings, pid: int, message: str | None = "card") -> None:
     frame = ReportedFrame("/shop/billing.py", 16, "charge", "billing", "billing.charge", {}, [])
-    exception = ReportedException("Declined", None if message is None else digest(message), [frame])
+    exception = ReportedException("Declined", None if message is None else digest("Declined", message), [frame])
     sightings.add(Greeting("", "reports", pid, 0), Report(True, [exception]))
 
 

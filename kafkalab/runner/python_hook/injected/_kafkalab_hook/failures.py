@@ -100,10 +100,11 @@ def _describe_chain(error: BaseException, formatted: TracebackException | None) 
     for _ in range(CHAIN_LENGTH_MAX):
         stack = _stack_of(_field(error, "__traceback__"), outer_stack, is_current=is_current)
         message = _plain_message(error) if formatted is None else vars(formatted).get("_str")
+        type_name = vars(type)["__name__"].__get__(type(error))
         chain.append(
             {
-                "type": vars(type)["__name__"].__get__(type(error)),
-                "message": digest(message) if type(message) is str else None,
+                "type": type_name,
+                "message": digest(type_name, message) if type(message) is str else None,
                 "frames": [{**describer.describe(entry.frame, entry.line), "is_fresh": entry.is_fresh} for entry in stack],
             }
         )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import _socket
+import _thread
 import os
 import sys
 import time
@@ -96,8 +97,10 @@ class Link:
     def open(self) -> bool:
         try:
             self._reports = Connection(self._address, "reports", self._started_s)
-            self._samples = Connection(self._address, "samples", self._started_s)
-            _start_thread(self, self._samples)
+            # KafkaLab asks each process once, so another interpreter would answer instead of the main one.
+            if _is_main_interpreter():
+                self._samples = Connection(self._address, "samples", self._started_s)
+                _start_thread(self, self._samples)
         except Exception:
             self._close()
         return self.is_open
@@ -155,6 +158,12 @@ class Link:
                 connection.close()
         self._reports = None
         self._samples = None
+
+
+def _is_main_interpreter() -> bool:
+    """Python can tell from 3.12, and programs can start other interpreters from 3.14."""
+    check = getattr(_thread, "_is_main_interpreter", None)
+    return check is None or bool(check())
 
 
 def _line(message: object) -> bytes:
