@@ -1,5 +1,3 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,6 +5,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A client for KafkaLab's control API. Copy this class into your project. */
 final class KafkaLab {
@@ -22,7 +22,7 @@ final class KafkaLab {
         var response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         var result = JSON.readTree(response.body());
         if (response.statusCode() != 200) {
-            throw new IOException(result.get("message").asText());
+            throw new IOException(result.get("message").asString());
         }
         return result;
     }
