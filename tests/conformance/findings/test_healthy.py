@@ -24,7 +24,7 @@ from tests.support.waiting import wait_for
 PARTITIONS = 3
 WAIT_S = 120
 SOURCES = Path(__file__).with_name("applications")
-GO_MODULES = {KAFKA_GO: "github.com/segmentio/kafka-go@v0.4.51", SARAMA: "github.com/IBM/sarama@v1.50.3"}
+GO_MODULES = {KAFKA_GO: "github.com/segmentio/kafka-go@v0.4.51", SARAMA: "github.com/IBM/sarama@v1.63.0"}
 
 
 def run_tool(directory: Path, tool: str, *arguments: str) -> None:

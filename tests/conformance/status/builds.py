@@ -12,6 +12,8 @@ from typing import Final, NamedTuple
 
 import pytest
 
+from tests.support.other_pythons import require_python
+
 SOURCES: Final = Path(__file__).with_name("services")
 CACHE: Final = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "kafkalab"
 
@@ -30,6 +32,8 @@ class Toolchain(NamedTuple):
     """Other programs that must be on the PATH."""
     connects_from_child: bool = False
     """Whether a child process is the Kafka client."""
+    python_version: str = ""
+    """The Python to use instead of the one that runs the tests."""
 
 
 PYTHON: Final = Toolchain((), "main.py", "main.py", (sys.executable, "-u"))
@@ -37,7 +41,7 @@ PIP: Final = PYTHON._replace(
     build=((sys.executable, "-m", "pip", "install", "--quiet", "--target", "packages", "--requirement", "requirements.txt"),),
     search_path=("PYTHONPATH", "packages"),
 )
-COPY_JARS: Final = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
+COPY_JARS: Final = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies"
 PYSPARK: Final = PIP._replace(
     build=(*PIP.build, ("mvn", "-q", "-B", "--strict-checksums", COPY_JARS, "-DoutputDirectory=packages/connector")),
     needs=("java",),
@@ -70,7 +74,7 @@ TOOLCHAINS: Final[Mapping[str, Toolchain]] = {
     "quarkus": MAVEN,
     "kafka-streams": MAVEN,
     "faust": PIP,
-    "quix-streams": PIP,
+    "quix-streams": PIP._replace(python_version="3.14"),  # Its dependency rocksdict has no build for 3.15.
     "spark": PYSPARK,
     "like-faust": PYTHON,
     "like-quix": PYTHON,
@@ -100,10 +104,23 @@ SHARED_SOURCES: Final = {
 }
 
 
+def toolchain_of(library: str) -> Toolchain:
+    """Return a library's toolchain with the Python that it needs. Skip the test if that is missing."""
+    toolchain = TOOLCHAINS[library]
+    if not toolchain.python_version:
+        return toolchain
+    python = require_python(toolchain.python_version)
+
+    def with_python(command: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(python if word == sys.executable else word for word in command)
+
+    return toolchain._replace(build=tuple(map(with_python, toolchain.build)), launcher=with_python(toolchain.launcher))
+
+
 def build(library: str) -> Path:
     """Return the directory with the library's built service. Skip the test if the toolchain is missing."""
     sources = _sources(library)
-    toolchain = TOOLCHAINS[library]
+    toolchain = toolchain_of(library)
     if not toolchain.build:
         return sources
     for tool in (*(command[0] for command in toolchain.build), *toolchain.needs):

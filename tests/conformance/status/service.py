@@ -29,7 +29,7 @@ import psutil
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.applications import ApplicationSummary
-from tests.conformance.status.builds import TOOLCHAINS, build, program
+from tests.conformance.status.builds import build, program, toolchain_of
 from tests.conformance.status.habits import habits_of
 
 
@@ -100,7 +100,7 @@ class Program(Service):
         self._restarts = 0
         self._servers = proxy or lab.bootstrap_servers
         self.instances: list[subprocess.Popen[bytes]] = []
-        self._toolchain, self._build = TOOLCHAINS[library], build(library)
+        self._toolchain, self._build = toolchain_of(library), build(library)
         self._directory = parent / self.name
         self._directory.mkdir()
         self._program = self._directory / self._toolchain.installed_as.format(name=self.name)

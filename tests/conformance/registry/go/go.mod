@@ -1,8 +1,8 @@
 module registryclient
 
-go 1.26.0
+go 1.27.0
 
 require (
-	github.com/confluentinc/confluent-kafka-go/v2 v2.15.0
-	github.com/twmb/franz-go v1.22.4
+	github.com/confluentinc/confluent-kafka-go/v2 v2.16.1
+	github.com/twmb/franz-go v1.22.6
 )

@@ -4,19 +4,18 @@
   <artifactId>orders</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>4.4.0</version></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.7</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.23.1</version></dependency>
   </dependencies>
   <build>
     <finalName>service</finalName>
     <plugins>
       <plugin>
-        <artifactId>maven-shade-plugin</artifactId><version>3.6.0</version>
+        <artifactId>maven-shade-plugin</artifactId><version>3.6.2</version>
         <executions><execution><goals><goal>shade</goal></goals></execution></executions>
         <configuration>
           <transformers>
