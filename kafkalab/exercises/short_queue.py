@@ -3,6 +3,8 @@
 It takes 100,000 records to fill a queue of the default length. This file runs in the learner's Python, so it imports nothing of KafkaLab's.
 """
 
+from __future__ import annotations
+
 import runpy
 import sys
 from pathlib import Path
