@@ -8,7 +8,8 @@ import asyncio
 import errno
 import os
 from collections import deque
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
+from contextlib import contextmanager
 from typing import Any, Protocol, cast
 
 from kafkalab.simulator.world.scheduler import Handle, Scheduler
@@ -78,12 +79,8 @@ class SimLoop:
         # Try a fast path that does not register this loop as asyncio's running loop. Only asyncio tasks need that registration.
         if self._run_ready(with_tasks=False):
             return
-        outer = asyncio._get_running_loop()
-        asyncio._set_running_loop(self.as_asyncio)
-        try:
+        with _as_running_loop(self.as_asyncio):
             self._run_ready(with_tasks=True)
-        finally:
-            asyncio._set_running_loop(outer)
 
     def _run_ready(self, *, with_tasks: bool) -> bool:
         """Run the callbacks that are ready. If ``with_tasks`` is False and the loop has asyncio tasks, stop early and return False."""
@@ -249,6 +246,22 @@ class SimServer:
         self._is_serving = False
         assert self.loop.network is not None
         self.loop.network.unbind(self)
+
+
+@contextmanager
+def _as_running_loop(loop: asyncio.AbstractEventLoop) -> Iterator[None]:
+    """Set aside the thread's own loop and its current task, such as the app's. asyncio allows one of each in a thread."""
+    outer = asyncio._get_running_loop()
+    task = None if outer is None else asyncio.current_task(outer)
+    if task is not None:
+        asyncio._leave_task(task.get_loop(), task)
+    asyncio._set_running_loop(loop)
+    try:
+        yield
+    finally:
+        asyncio._set_running_loop(outer)
+        if task is not None:
+            asyncio._enter_task(task.get_loop(), task)
 
 
 def _noop() -> None:

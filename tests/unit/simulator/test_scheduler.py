@@ -1,5 +1,6 @@
 """Tests that the scheduler runs events in order and removes cancelled events."""
 
+import asyncio
 from random import Random
 
 from kafkalab.simulator.world.loop import SimLoop
@@ -29,6 +30,20 @@ def test_cancelled_timers_are_removed_and_the_others_keep_their_order() -> None:
         pass
     assert done == sorted(due)
     assert scheduler.steps == len(due)
+
+
+async def test_a_simulated_task_runs_inside_a_real_one() -> None:
+    errors: list[object] = []
+    scheduler = Scheduler(Random(1))
+    loop = SimLoop(scheduler, None, 1, "10.0.0.1", errors.append)
+    outer = asyncio.current_task()
+
+    async def own_task() -> object:
+        return asyncio.current_task()
+
+    inner = loop.create_task(own_task())
+    assert scheduler.step(1.0)
+    assert (errors, inner.result(), asyncio.current_task()) == ([], inner, outer)
 
 
 def test_completed_events_do_not_count_as_cancelled() -> None:
