@@ -12,6 +12,8 @@ from tests.support.clients.stream_thread import StreamThread
 
 START_MS = 1_772_359_200_000  # 2026-03-01 10:00 UTC
 WINDOW_CONFIG = {"cleanup.policy": "compact,delete", "retention.ms": 86_470_000}
+LATE_CLEANING = {"log.cleaner.backoff.ms": "3600000"}
+"""The windows are older than their retention, and in a compacted topic it is the cleaner that deletes them, every 15 s by default."""
 
 
 def at(seconds):

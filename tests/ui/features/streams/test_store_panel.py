@@ -9,7 +9,7 @@ from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.records.streams.results import LateRecord, StoreEntry, StorePartition
 from kafkalab.ui.features.streams.store.layout import lay_out
 from kafkalab.ui.model.core.links import Link
-from tests.support.changelogs import WindowedCount, at
+from tests.support.changelogs import LATE_CLEANING, WindowedCount, at
 from tests.support.clients.raw_client import RawClient
 from tests.support.window.live_window import open_window
 from tests.support.window.topologies import QUICK_GROUPS, topology_tab
@@ -47,7 +47,7 @@ def test_a_key_with_a_late_record_comes_first():
 @pytest.mark.integration
 def test_the_panel_follows_a_store(qapp, tmp_path):
     with (
-        Lab(brokers=1, controllers=1, port=0, config=QUICK_GROUPS) as lab,
+        Lab(brokers=1, controllers=1, port=0, config={**QUICK_GROUPS, **LATE_CLEANING}) as lab,
         open_window(lab, tmp_path) as live,
         RawClient(lab.bootstrap_servers) as client,
     ):

@@ -18,7 +18,7 @@ from kafkalab.records.streams import changelog, wording
 from kafkalab.records.streams.reader import StoreReader
 from kafkalab.records.streams.results import StoreRequest, StreamsEvidence, Windows
 from kafkalab.records.times import format_time
-from tests.support.changelogs import WINDOW_CONFIG, WindowedCount, at, long, window_store_key
+from tests.support.changelogs import LATE_CLEANING, WINDOW_CONFIG, WindowedCount, at, long, window_store_key
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.integration
@@ -27,7 +27,7 @@ _NUMBERS = itertools.count()
 
 @pytest.fixture(scope="module")
 def cluster():
-    with Lab(brokers=1, controllers=1, port=0, fast=True) as lab:
+    with Lab(brokers=1, controllers=1, port=0, fast=True, config=LATE_CLEANING) as lab:
         yield lab
 
 
