@@ -144,8 +144,9 @@ def test_adding_a_controller(tmp_path: Path) -> None:
             kill.arm()
             lab.add_controller(WAIT_S)
         with cluster(kill.folder) as lab:
-            if kill.has_happened:
-                assert lab.add_controller(WAIT_S) == 102
+            # A kill before a retry can come after the first request has added the voter.
+            if 102 not in voters(lab):
+                assert kill.has_happened and lab.add_controller(WAIT_S) == 102
             assert lab.controller_ids == (101, 102)
             assert voters(lab) == {101, 102}
 
