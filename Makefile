@@ -26,7 +26,7 @@ WINDOWS_INTEGRATION := tests/property/log tests/conformance/exercises tests/conf
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test integration newest constraints snapshots oracle oracle-previous kafka-tests released-tests simulate check format docs bench installers wheels check-wheels thorough docker-tests windows-tests try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-docs setup-installers run serve test integration newest constraints snapshots oracle oracle-previous kafka-tests released-tests simulate check format docs bench installers wheels check-wheels thorough docker-tests windows-tests try-windows try-linux everything clean
 
 help:
 	@echo "make run              Open the app with a running cluster"
@@ -54,12 +54,14 @@ help:
 	@echo "make windows-tests    Run make test and some integration tests on Windows' Python under Wine"
 	@echo "make try-windows      Test the Windows installer under Wine"
 	@echo "make try-linux        Test the built Linux packages in a minimal Debian (requires root)"
-	@echo "make setup            Create $(VENV) (setup-dev and setup-installers add tools)"
+	@echo "make setup            Create $(VENV) (setup-dev, setup-docs and setup-installers add tools)"
 	@echo "make clean            Remove caches, build output, and $(VENV) if make created it"
 
 setup: $(STAMPS)/run
 
 setup-dev: $(STAMPS)/dev
+
+setup-docs: $(STAMPS)/docs
 
 setup-installers: $(STAMPS)/installers
 
