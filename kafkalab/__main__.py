@@ -35,6 +35,11 @@ def main() -> None:
 def _dispatch() -> None:
     """Use the executable's name to decide which command to run. If the name does not identify a command, use the first argument."""
     block_hypothesis()
+    if sys.platform == "darwin":
+        from kafkalab.engine.common.old_macos import too_old_for_engine
+
+        if (why := too_old_for_engine()) is not None:
+            sys.exit(f"kafkalab: {why}")
     program, *words = sys.argv
     # The launcher scripts in a bin directory pass their name as the first argument.
     if words and words[0] not in TOOLS and tool_of_program(words[0]) and not tool_of_program(program):

@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import Final
 
 import lief
-from macos.thin import FAT_MAGICS
+
+from kafkalab.engine.common.mach_o import FAT_MAGICS
 
 lief.logging.disable()
 

@@ -1,4 +1,4 @@
-"""Checks that a display is available before the UI starts, because Qt aborts the process if there is none."""
+"""Checks that the system can show the UI before it starts, because Qt aborts the process if it cannot."""
 
 import ctypes
 import shutil
@@ -7,12 +7,15 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.cli.qt_libraries import PACKAGE_BY_LIBRARY, can_load_x11_plugin, missing_libraries
+from kafkalab.engine.common.old_macos import too_old_for_window
 
 WAY_OUT: Final = "Start KafkaLab in a desktop session, or run a headless cluster: kafkalab {command}"
 
 
 def no_display(environment: Mapping[str, str], headless_command: str = "serve") -> str | None:
     """Explain why the UI cannot be shown and how to fix the problem. Return None if the UI can be shown."""
+    if (why := too_old_for_window(headless_command)) is not None:
+        return why
     # Only Qt's xcb platform plugin on Linux needs an X server.
     if sys.platform != "linux" or environment.get("QT_QPA_PLATFORM", "") not in ("", "xcb") or environment.get("WAYLAND_DISPLAY"):
         return None

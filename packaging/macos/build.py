@@ -20,6 +20,7 @@ import licences
 import lief
 from macos import thin
 
+from kafkalab.engine.common import mach_o
 from kafkalab.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent
@@ -69,7 +70,7 @@ def _compile_launcher(architecture: str, interpreter: str, path: Path) -> None:
 def _check_main_executable(contents: Path) -> None:
     name = plistlib.loads((contents / "Info.plist").read_bytes())["CFBundleExecutable"]
     path = contents / "MacOS" / name
-    if not path.read_bytes().startswith(thin.MAGIC) or not os.access(path, os.X_OK):
+    if not path.read_bytes().startswith(mach_o.MAGIC) or not os.access(path, os.X_OK):
         raise SystemExit(f"{name} is not a native executable, so macOS would not ask for access to the user's folders.")
 
 
@@ -77,7 +78,7 @@ def _check_binaries(application: Path, architecture: str) -> None:
     """Check each binary's architecture and minimum macOS version. Also check the code signature that Apple silicon requires."""
     for path, binary in libraries.binaries(application):
         name = path.relative_to(application)
-        if not isinstance(binary, lief.MachO.Binary) or binary.header.cpu_type.value != thin.CPU_TYPES[architecture]:
+        if not isinstance(binary, lief.MachO.Binary) or binary.header.cpu_type.value != mach_o.CPU_TYPES[architecture]:
             raise SystemExit(f"{name} is not a macOS binary for {architecture}.")
         if architecture == "arm64" and not thin.is_signed(path.read_bytes()):
             raise SystemExit(f"{name} has no valid signature; macOS would not load it.")

@@ -5,19 +5,14 @@ Each slice has its own signature, with hashes relative to the start of the slice
 
 import hashlib
 import struct
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-FAT_MAGICS: Final = (b"\xca\xfe\xba\xbe", b"\xca\xfe\xba\xbf")
-CPU_TYPES: Final = {"arm64": 0x0100000C, "x86_64": 0x01000007}
+from kafkalab.engine.common.mach_o import FAT_MAGICS, load_commands, minimum_macos, slice_of
+
 CODE_SIGNATURE: Final = 0x1D
-MINIMUM_VERSION_AT: Final = {0x24: 8, 0x32: 12}
-"""The position of the minimum macOS version in the load commands LC_VERSION_MIN_MACOSX and LC_BUILD_VERSION."""
-MAGIC: Final = b"\xcf\xfa\xed\xfe"
 CODE_DIRECTORY: Final = 0xFADE0C02
 HASHES: Final = {1: "sha1", 2: "sha256"}
-_HEADER_SIZE: Final = 32
 
 
 def thin(folder: Path, architecture: str) -> int:
@@ -30,60 +25,23 @@ def thin(folder: Path, architecture: str) -> int:
             if file.read(4) not in FAT_MAGICS:
                 continue
         whole = path.read_bytes()
-        part = _slice(whole, architecture)
+        part = slice_of(whole, architecture)
         if part is not None:
             path.write_bytes(part)
             saved += len(whole) - len(part)
     return saved
 
 
-def _slice(whole: bytes, architecture: str) -> bytes | None:
-    # Big-endian entries: CPU type, subtype, offset, size, alignment. Offset and size are 64-bit in the newer format.
-    entry = struct.Struct(">IIQQII" if whole[3] == 0xBF else ">IIIII")
-    (count,) = struct.unpack_from(">I", whole, 4)
-    for index in range(count):
-        processor, _, offset, size, *_ = entry.unpack_from(whole, 8 + index * entry.size)
-        if processor == CPU_TYPES[architecture]:
-            return whole[offset : offset + size]
-    return None
-
-
 def too_new(folder: Path, architecture: str, macos: str) -> list[str]:
     """Describe the binaries in a directory tree that declare a later minimum version than ``macos``, such as ``13.0``."""
     oldest = tuple(map(int, macos.split(".")))
-    minimums = {path: _minimum_macos(path, architecture) for path in sorted(folder.rglob("*")) if path.is_file()}
+    minimums = {path: minimum_macos(path, architecture) for path in sorted(folder.rglob("*")) if path.is_file()}
     return [f"{path.relative_to(folder)} requires macOS {each[0]}.{each[1]}" for path, each in minimums.items() if each > oldest]
-
-
-def _minimum_macos(path: Path, architecture: str) -> tuple[int, int]:
-    with path.open("rb") as file:
-        binary = file.read(len(MAGIC))
-    if binary in FAT_MAGICS:
-        binary = _slice(path.read_bytes(), architecture) or b""
-    elif binary == MAGIC:
-        binary = path.read_bytes()
-    # A universal file can also hold static libraries, which are never loaded.
-    if not binary.startswith(MAGIC):
-        return 0, 0
-    for command, at in _load_commands(binary):
-        if command in MINIMUM_VERSION_AT:
-            _patch, minor, major = struct.unpack_from("<BBH", binary, at + MINIMUM_VERSION_AT[command])
-            return major, minor
-    return 0, 0
-
-
-def _load_commands(binary: bytes) -> Iterator[tuple[int, int]]:
-    """The type and position of each load command in a single-architecture binary."""
-    at = _HEADER_SIZE
-    for _ in range(struct.unpack_from("<I", binary, 16)[0]):
-        command, size = struct.unpack_from("<II", binary, at)
-        yield command, at
-        at += size
 
 
 def is_signed(binary: bytes) -> bool:
     """Whether a single-architecture binary has a signature whose hashes match every page."""
-    for command, at in _load_commands(binary):
+    for command, at in load_commands(binary):
         if command == CODE_SIGNATURE:
             offset, length = struct.unpack_from("<II", binary, at + 8)
             return _pages_are_whole(binary, binary[offset : offset + length])

@@ -1,24 +1,10 @@
 """Tests for reading the minimum macOS version that a binary declares."""
 
-import struct
 from pathlib import Path
 
 from macos import thin
 
-
-def binary(major: int, minor: int = 0, *, is_old_format: bool = False) -> bytes:
-    version, sdk = major << 16 | minor << 8, 99 << 16
-    declaration = struct.pack("<4I", 0x24, 16, version, sdk) if is_old_format else struct.pack("<6I", 0x32, 24, 1, version, sdk, 0)
-    uuid = struct.pack("<II16x", 0x1B, 24)
-    return thin.MAGIC + struct.pack("<12xI12x", 2) + uuid + declaration
-
-
-def universal(**slices: bytes) -> bytes:
-    head, body = thin.FAT_MAGICS[0] + struct.pack(">I", len(slices)), b""
-    for architecture, content in slices.items():
-        head += struct.pack(">5I", thin.CPU_TYPES[architecture], 0, 8 + 20 * len(slices) + len(body), len(content), 0)
-        body += content
-    return head + body
+from tests.packaging.mach_o_samples import binary, universal
 
 
 def test_binaries_that_require_a_newer_macos_are_named(tmp_path: Path) -> None:
