@@ -14,10 +14,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from kafkalab.engine.common.old_macos import OLDEST_FOR_WINDOW
+
 ROOT: Final = Path(__file__).resolve().parents[1]
 BUILD: Final = ROOT / "build" / "installers"
 TESTED_VERSIONS: Final = ("--constraint", ROOT / "packaging" / "constraints.txt")
 FETCH_TIMEOUT_S: Final = 600.0
+REFUSED: Final = 1
 
 STDLIB_LEFT_OUT: Final = (
     "test",
@@ -28,7 +31,6 @@ STDLIB_LEFT_OUT: Final = (
     "ensurepip",
     "pip",
     "pydoc_data",
-    "lib2to3",
     "site-packages",
     "config-*",
     "__pycache__",
@@ -46,10 +48,9 @@ STDLIB_LEFT_OUT: Final = (
     "winsound*",
 )
 """Parts of the standard library that neither KafkaLab nor the solution of an exercise needs."""
-OLDEST_MACOS: Final = "13.0"
-"""The wheels of confluent-kafka and google-re2 require this version."""
+OLDEST_MACOS: Final = f"{OLDEST_FOR_WINDOW}.0"
 MACOS_LIBRARIES: Final = tuple(
-    f"lib{name}.dylib" for name in ("ssl.3", "crypto.3", "ffi.8", "bz2", "lzma.5", "expat.1", "mpdec.4", "sqlite3", "z.1")
+    f"lib{name}.dylib" for name in ("ssl.3", "crypto.3", "ffi.8", "bz2", "lzma.5", "expat.1", "mpdec.4", "sqlite3", "z.1", "zstd.1")
 )
 LINUX_LIBRARIES: Final = (
     "libssl.so.3",
@@ -60,6 +61,7 @@ LINUX_LIBRARIES: Final = (
     "libexpat.so.1",
     "libmpdec.so.4",
     "libsqlite3.so.0",
+    "libzstd.so.1",
 )
 """The libraries that conda-forge's CPython modules link against. zlib is omitted because CPython, like Qt, uses the system copy."""
 OLDEST_WINDOWS: Final = "10"
@@ -162,18 +164,18 @@ class Target:
 
     @property
     def python_tag(self) -> str:
-        """The Python version as it appears in file names, such as ``313``."""
+        """The Python version as it appears in file names, such as ``315``."""
         return self.python_version.replace(".", "")
 
 
-# conda-forge's 3.13 for Windows is not optimized. On macOS, Qt for 3.14 would need macOS 15.
+# conda-forge has no 3.15 for Windows or macOS, and Qt for 3.15 requires macOS 26.
 WINDOWS: Final = Target("windows", "win-64", "x86_64-pc-windows-msvc", "3.14")
 MACOS: Final = {
-    "arm64": Target("macos-arm64", "osx-arm64", "aarch64-apple-darwin", "3.13"),
-    "x86_64": Target("macos-x64", "osx-64", "x86_64-apple-darwin", "3.13"),
+    "arm64": Target("macos-arm64", "osx-arm64", "aarch64-apple-darwin", "3.14"),
+    "x86_64": Target("macos-x64", "osx-64", "x86_64-apple-darwin", "3.14"),
 }
 """The macOS targets, keyed by Apple's name for the architecture."""
-LINUX: Final = Target("linux", "linux-64", "x86_64-manylinux_2_34", "3.13")
+LINUX: Final = Target("linux", "linux-64", "x86_64-manylinux_2_34", "3.15")
 WINDOWS_PYTHON_DLL: Final = f"python{WINDOWS.python_tag}.dll"
 
 
@@ -186,10 +188,11 @@ class NotFetched(SystemExit):
     """A package registry did not respond. This does not indicate a problem in KafkaLab."""
 
 
-def fetch(*command: str | Path, refusal: int | None = None) -> None:
+def fetch(*command: str | Path) -> None:
     """Run a tool that downloads packages from a registry, and retry once if it fails.
 
-    :param refusal: the tool's exit status for a package that does not exist in the registry.
+    uv and our scripts for CPython exit with :data:`REFUSED` if the registry answers but lacks a package. That is a failure of the build.
+
     :raises NotFetched: if the registry does not respond.
     """
     words = [str(part) for part in command]
@@ -201,8 +204,8 @@ def fetch(*command: str | Path, refusal: int | None = None) -> None:
         if ended.returncode == 0:
             return
         print(ended.stdout, end="", flush=True)
-        if ended.returncode == refusal:
-            raise SystemExit(f"{' '.join(words)} exited with status {refusal}")
+        if ended.returncode == REFUSED:
+            raise SystemExit(f"{' '.join(words)} exited with status {REFUSED}")
     raise NotFetched(f"this command could not download its packages: {' '.join(words)}")
 
 
@@ -303,7 +306,6 @@ def _install_packages(target: Target, packages: Path) -> None:
         *TESTED_VERSIONS,
         *where,
         ROOT,
-        refusal=1,
     )
 
 

@@ -17,14 +17,19 @@ from typing import Any, Final, NamedTuple
 import bundle
 from macos import thin
 
+from kafkalab.engine.common.old_macos import OLDEST_WITHOUT_WINDOW
+
 APP, HEADLESS = "kafkalab", "kafkalab-headless"
 PLATFORMS: Final = {
     APP: (bundle.WINDOWS.platform, bundle.LINUX.platform, "aarch64-manylinux_2_39"),
     HEADLESS: (bundle.WINDOWS.platform, bundle.LINUX.platform, "aarch64-manylinux_2_36"),
 }
 """The supported systems other than macOS, by their names in uv."""
-NEWER_MACOS: Final = {(APP, "3.14"): "15.0", (APP, "3.15"): "26.0", (HEADLESS, "3.15"): "15.0"}
-"""The Python versions for which no release of Qt or RE2 supports ``bundle.OLDEST_MACOS``."""
+MACOS_FOR_WINDOW: Final = {"3.14": bundle.OLDEST_MACOS, "3.15": "26.0"}
+"""The oldest macOS that Qt supports, for each Python version."""
+MACOS_WITHOUT_WINDOW: Final = {"3.14": f"{OLDEST_WITHOUT_WINDOW}.0", "3.15": "15.0"}
+"""The oldest macOS that the other dependencies support. Both distributions must install there, if only to say what the window needs."""
+QT_PACKAGES: Final = ("PySide6/", "shiboken6/")
 PYTHON_CLASSIFIER: Final = "Programming Language :: Python :: "
 PARALLEL: Final = 4
 
@@ -35,9 +40,10 @@ class System(NamedTuple):
     macos: str = ""
     architecture: str = ""
     """Apple's name for the architecture, on macOS."""
+    has_window: bool = True
 
     def __str__(self) -> str:
-        return f"{self.platform} {self.macos}".strip() + f", Python {self.python}"
+        return f"{self.platform} {self.macos}".strip() + f", Python {self.python}" + ("" if self.has_window else ", without the window")
 
     def uv_pip(self, verb: str, requirements: Sequence[str], *options: str | Path) -> str:
         """Run ``uv pip`` for this system, and return its output."""
@@ -64,7 +70,9 @@ def systems(distribution: str, python: str) -> Iterator[System]:
     for platform in PLATFORMS[distribution]:
         yield System(platform, python)
     for architecture, target in bundle.MACOS.items():
-        yield System(target.platform, python, NEWER_MACOS.get((distribution, python), bundle.OLDEST_MACOS), architecture)
+        yield System(target.platform, python, MACOS_WITHOUT_WINDOW[python], architecture, has_window=False)
+        if distribution == APP:
+            yield System(target.platform, python, MACOS_FOR_WINDOW[python], architecture)
 
 
 def problems(system: System, requirements: Sequence[str], *options: str | Path) -> list[str]:
@@ -77,7 +85,8 @@ def problems(system: System, requirements: Sequence[str], *options: str | Path) 
         with tempfile.TemporaryDirectory() as folder:
             pins = [f"{each['name']}=={each['version']}" for each in packages]
             system.uv_pip("install", pins, "--no-deps", "--only-binary", ":all:", "--target", folder)
-            return thin.too_new(Path(folder), system.architecture, system.macos)
+            too_new = thin.too_new(Path(folder), system.architecture, system.macos)
+            return [line for line in too_new if system.has_window or not line.startswith(QT_PACKAGES)]
     except Unresolved as error:
         return [str(error)]
 

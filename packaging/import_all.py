@@ -7,6 +7,7 @@ import pkgutil
 import sys
 
 import kafkalab
+from kafkalab.engine.record import compression
 from kafkalab.records.formats import protobuf
 
 LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin", "kafkalab.testing.failed_tests")
@@ -24,4 +25,9 @@ for name in names:
 protobuf.from_registry(
     'import "google/type/date.proto"; import "google/protobuf/any.proto"; message M { optional google.type.Date d = 1; }', {}
 )
+# Large batches are compressed with the standard library's zstd module, which needs a library of its own.
+pieces = [b"first piece", b"second piece"]
+compressed = compression.compress_pieces(compression.Codec.ZSTD, pieces, bytes_max=1_000)
+if compressed is None or compression.decompress(compression.Codec.ZSTD, compressed) != b"".join(pieces):
+    sys.exit("zstd changed the data")
 print(f"{len(names)} modules were imported")

@@ -15,7 +15,7 @@ from typing import Final
 HERE: Final = Path(__file__).resolve().parent
 TEXTS: Final = HERE / "licenses"
 LICENCE_FILE: Final = re.compile(r"LICEN[CS]E|COPYING|NOTICE", re.IGNORECASE)
-MODULE: Final = re.compile(r"\.(pyd|(abi3|cpython-[\w-]+)\.so)$")
+MODULE: Final = re.compile(r"\.(pyd|(abi3[\w-]*|cpython-[\w-]+)\.so)$")
 """Matches Python extension modules, which are covered by their package's licence or by CPython's licence."""
 LIBRARY: Final = re.compile(r"\.(dll|exe|dylib|so(\.\d+)*)$|^Qt[A-Za-z]+$")
 """Qt's macOS libraries have no file extension."""
@@ -42,7 +42,7 @@ PARTS: Final = (
     Part("openssl", r"/lib(ssl|crypto)", r"/(_ssl|_hashlib|_rust|librdkafka)\b", ("Apache-2.0.txt",)),
     Part("libffi", r"/(libffi|ffi-\d+\.dll)", r"/(_ctypes|_cffi_backend)\."),
     Part("zlib", r"/(zlib|z-\w+)\.dll|/libz\.", r"/(zlib|librdkafka|Qt6?Core)\b"),
-    Part("zstd", r"/zstd(-\w+)?\.dll", r"/(librdkafka|cramjam)\b"),
+    Part("zstd", r"/zstd(-\w+)?\.dll|/libzstd\.", r"/(librdkafka|cramjam)\b"),
     Part("curl", r"/libcurl", r"/librdkafka\b"),
     Part("visual-cpp-runtime", r"/(vcruntime|msvcp|concrt|vcomp|vccorlib)140"),
     Part("bzip2", r"/libbz2\.", r"/(_bz2|cramjam)\."),

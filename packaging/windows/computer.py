@@ -62,7 +62,7 @@ class Windows:
             shutil.copy(library, OTHER_PYTHON / "DLLs")
         installation.remove_wmi(OTHER_PYTHON)
         where = ("--python-version", OTHER_VERSION, "--python-platform", target.platform, "--target", OTHER_PYTHON / "Lib/site-packages")
-        bundle.fetch(sys.executable, "-m", "uv", "pip", "install", "-q", *bundle.TESTED_VERSIONS, *where, "confluent-kafka", refusal=1)
+        bundle.fetch(sys.executable, "-m", "uv", "pip", "install", "-q", *bundle.TESTED_VERSIONS, *where, "confluent-kafka")
         return wine.windows_path(OTHER_PYTHON / "python.exe")
 
     def open_app(self, screen: Screen) -> None:

@@ -69,7 +69,7 @@ def _install_dependencies() -> None:
     # Copy instead of linking, so that patching NumPy does not modify uv's cache.
     options = ("-q", "--link-mode", "copy", "--only-binary", ":all:", *bundle.TESTED_VERSIONS)
     wanted = ("--requirements", bundle.ROOT / "pyproject.toml", "--extra", "dev", "pip", *BUILD_TOOLS)
-    bundle.fetch(sys.executable, "-m", "uv", "pip", "install", *options, *where, *wanted, refusal=1)
+    bundle.fetch(sys.executable, "-m", "uv", "pip", "install", *options, *where, *wanted)
 
 
 def _install_checkout() -> None:

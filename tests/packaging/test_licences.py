@@ -42,15 +42,23 @@ def test_libraries_and_wheels_get_their_texts(tmp_path: Path) -> None:
 
 def test_the_linux_python_and_its_libraries_get_their_texts(tmp_path: Path) -> None:
     libraries = [f"python/lib/{name}" for name in LINUX_LIBRARIES]
-    licences.collect(make_bundle(tmp_path, "python/lib/python3.13/lib-dynload/math.cpython-313-x86_64-linux-gnu.so", *libraries))
+    licences.collect(make_bundle(tmp_path, "python/lib/python3.15/lib-dynload/math.cpython-315-x86_64-linux-gnu.so", *libraries))
     parts = {path.name for path in (tmp_path / "licenses").iterdir()}
-    assert parts == {"cpython", "openssl", "libffi", "bzip2", "xz", "expat", "mpdecimal", "sqlite"}
+    assert parts == {"cpython", "openssl", "libffi", "bzip2", "xz", "expat", "mpdecimal", "sqlite", "zstd"}
 
 
 @pytest.mark.parametrize("files", [MACOS_LIBRARIES, [f"{name}.dll" for name in WINDOWS_LIBRARIES]], ids=["macOS", "Windows"])
-def test_sqlite_is_bundled_with_its_text(tmp_path: Path, files: Sequence[str]) -> None:
+def test_sqlite_and_zstd_are_bundled_with_their_texts(tmp_path: Path, files: Sequence[str]) -> None:
     licences.collect(make_bundle(tmp_path, *files))
     assert "disclaims copyright" in (tmp_path / "licenses" / "sqlite" / "sqlite.txt").read_text(encoding="utf-8")
+    assert "Zstandard" in (tmp_path / "licenses" / "zstd" / "zstd.txt").read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("suffix", ["abi3.so", "abi3t-x86_64-linux-gnu.so", "cpython-315-darwin.so", "pyd"])
+def test_the_licence_of_a_wheel_covers_its_extension_modules(tmp_path: Path, suffix: str) -> None:
+    add_wheel(tmp_path, "fast", "fast-1.0.dist-info/LICENSE", f"fast/_native.{suffix}")
+    licences.collect(tmp_path)
+    assert [path.name for path in (tmp_path / "licenses").iterdir()] == ["fast"]
 
 
 @pytest.mark.parametrize("library", ["novel.dll", "libnovel.so.2", "libnovel.dylib", "PySide6/Qt/lib/libavcodec.so.61"])
