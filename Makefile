@@ -1,4 +1,5 @@
-# Requires Debian or Ubuntu with Python 3.11 or newer. The first target that needs .venv creates it.
+# Requires Debian or Ubuntu. The first target that needs .venv creates it with Python 3.15, which is fetched into build/ if it is not
+# installed. PYTHON=/path/to/python chooses another Python, 3.14 or newer.
 
 VENV   ?= .venv
 BIN    := $(VENV)/bin
@@ -55,7 +56,7 @@ help:
 	@echo "make try-windows      Test the Windows installer under Wine"
 	@echo "make try-linux        Test the built Linux packages in a minimal Debian (requires root)"
 	@echo "make setup            Create $(VENV) (setup-dev, setup-docs and setup-installers add tools)"
-	@echo "make clean            Remove caches, build output, and $(VENV) if make created it"
+	@echo "make clean            Remove caches, build output, fetched Pythons, and $(VENV) if make created it"
 
 setup: $(STAMPS)/run
 
@@ -186,10 +187,11 @@ everything:
 		$(MAKE) $$target || failed="$$failed $$target"; done; \
 	if [ -n "$$failed" ]; then echo "Failed targets:$$failed" >&2; exit 1; fi
 
-$(STAMPS)/venv:
-	sh packaging/linux/make-venv.sh "$(VENV)"
-	@mkdir -p $(STAMPS)
-	@touch $@
+# The script checks the environment's Python every time, and renews the stamp only if it has set up the environment.
+$(STAMPS)/venv: FORCE
+	@sh packaging/linux/make-venv.sh "$(VENV)"
+
+.PHONY: FORCE
 
 $(STAMPS)/packages: $(STAMPS)/venv pyproject.toml $(CONSTRAINTS)
 	@$(INSTALL)
@@ -225,7 +227,7 @@ clean:
 	sh packaging/linux/remove-venv.sh "$(VENV)"
 	sh packaging/linux/remove-venv.sh $(NEWEST)
 	rm -f $(NEWEST).txt
-	rm -rf build/installers build/site build/doctrees build/kafka-tests .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	rm -rf build/cpython build/installers build/site build/doctrees build/kafka-tests .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
 	rm -f dist/KafkaLab-*-windows-x64-setup.exe dist/KafkaLab-*-windows-x64.zip dist/KafkaLab-*-macos-arm64.zip dist/KafkaLab-*-macos-x64.zip
 	rm -f dist/KafkaLab-*-linux-x64.tar.gz dist/kafkalab_*_amd64.deb dist/SHA256SUMS
 	rm -f dist/kafkalab-*-py3-none-any.whl dist/kafkalab_headless-*-py3-none-any.whl
