@@ -20,8 +20,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-        python: ["3.11", "3.15"]  # The oldest and newest supported versions
+        os: [ubuntu-latest, macos-26, windows-latest]  # Qt for Python 3.15 requires macOS 26.
+        python: ["3.14", "3.15"]  # The oldest and newest supported versions
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     env:
@@ -46,5 +46,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with: { python-version-file: .python-version }
       - run: docker version  # Without an engine, the tests would only be skipped.
       - run: make docker-tests

@@ -18,6 +18,8 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with: { python-version-file: .python-version }
       - name: Check that the tag matches the version
         run: |
           version=$(python3 -c "import runpy; print(runpy.run_path('kafkalab/version.py')['__version__'])")
@@ -66,6 +68,8 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with: { python-version-file: .python-version }
       - run: make wheels
       - name: Install and try each wheel
         run: |
@@ -87,7 +91,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with: { name: made-windows, path: dist }
       - uses: actions/setup-python@v7
-        with: { python-version: "3.13" }
+        with: { python-version-file: .python-version }
       - run: python -m pip install --constraint packaging/constraints.txt kafka-python  # The runner has a JDK and Maven.
       - name: Install, try and remove
         shell: pwsh
@@ -129,7 +133,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with: { name: made-macos, path: dist }
       - uses: actions/setup-python@v7
-        with: { python-version: "3.13" }
+        with: { python-version-file: .python-version }
       - run: python -m pip install --constraint packaging/constraints.txt kafka-python  # The runner has a JDK and Maven.
       - run: ditto -x -k dist/*-macos-"$ARCHITECTURE".zip .
       - name: Import the certificate
@@ -214,11 +218,15 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v8
         with: { name: made-linux, path: dist }
-      - run: apt-get update && apt-get install -y python3 xauth xvfb ./dist/kafkalab_*.deb
+      - run: apt-get update && apt-get install -y ca-certificates python3-venv xauth xvfb ./dist/kafkalab_*.deb
+      - name: Get a Python for the trial scripts, because Ubuntu's is too old
+        run: |
+          sh packaging/linux/make-venv.sh build/trial
+          echo "$PWD/build/trial/bin" >> "$GITHUB_PATH"
       - run: python3 packaging/try_program.py kafkalab
       - run: xvfb-run python3 packaging/try_program.py --window kafkalab
       # Installed last, so that their libraries cannot hide a missing dependency of the package.
-      - run: apt-get install -y --no-install-recommends default-jdk-headless maven python3-pip
+      - run: apt-get install -y --no-install-recommends default-jdk-headless maven
       - run: python3 -m pip install --constraint packaging/constraints.txt kafka-python
       - run: python3 packaging/try_clients.py kafkalab
       - uses: actions/upload-artifact@v7
@@ -283,6 +291,8 @@ jobs:
       id-token: write
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with: { python-version-file: .python-version }
       - run: make docs
       - uses: actions/upload-pages-artifact@v5
         with: { path: build/site }

@@ -18,6 +18,6 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make python3 python3-venv
       - uses: actions/checkout@v7
-      - run: make check
+      - run: make check  # Also fetches Python, because Debian's is too old.
       - run: make test
       - run: make integration

@@ -1,5 +1,5 @@
 # Build from the repository root: docker build --file packaging/image/Dockerfile --tag kafkalab .
-FROM python:3.13-slim
+FROM python:3.15-slim
 
 # Compose files written for apache/kafka often check its health with nc -z.
 RUN apt-get update \

@@ -25,7 +25,7 @@ services:
   kafka2: {<<: *image, environment: {<<: *node, KAFKA_NODE_ID: 2, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka2:9092"}}
   kafka3: {<<: *image, environment: {<<: *node, KAFKA_NODE_ID: 3, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka3:9092"}}
   # Process 1 ignores SIGTERM, so this holds up a replacement and down.
-  slow: {image: "python:3.13-alpine", command: sleep infinity, stop_grace_period: 8s}
+  slow: {image: "python:3.15-alpine", command: sleep infinity, stop_grace_period: 8s}
 """
 WITH_CONTROLLER = """
 x-node: &node {KAFKA_CONTROLLER_QUORUM_VOTERS: "9@controller:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}

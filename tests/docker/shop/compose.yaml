@@ -28,11 +28,11 @@ services:
     healthcheck: {disable: true}
     depends_on: {shop: {condition: service_completed_successfully}}
   bystander:
-    image: python:3.13-alpine
+    image: python:3.15-alpine
     command: sleep infinity
     init: true
   hog:
-    image: python:3.13-alpine
+    image: python:3.15-alpine
     command: [python, -c, "print(len(b'x' * 2**30))"]
     mem_limit: 32m
     memswap_limit: 32m

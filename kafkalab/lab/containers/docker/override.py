@@ -17,7 +17,7 @@ from kafkalab.lab.containers.compose.project import Project
 from kafkalab.lab.containers.compose.relays import DOCKER_HOST, Relay, relay_source
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
 
-RELAY_IMAGE: Final = "python:3.13-alpine"
+RELAY_IMAGE: Final = "python:3.15-alpine"
 RELAY_LABEL: Final = "kafkalab.relay"
 _PROGRAM: Final = ("python", "/relay.py")
 _READY_FILE: Final = "/dev/shm/kafkalab-ready"
