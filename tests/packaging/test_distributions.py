@@ -12,8 +12,10 @@ ROOT = Path(__file__).parents[2]
 HEADLESS = ROOT / "packaging" / "headless"
 HEADLESS_SIZE_MAX_BYTES = 70_000_000
 INSTALL_TIMEOUT_S = 600
+OLDEST_PYTHON = "3.14"
+"""The lower bounds of the dependencies have no wheels for later versions."""
 LOWEST = ("--resolution", "lowest-direct")
-COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.19.0", "protobuf==5.29.5")
+COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.20.0", "protobuf==6.31.1")
 TEST_TOOLS = (
     *("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "syrupy", "hypothesis", "trustme", "fastavro", "kafka-python"),
     *("jmespath", "lark", "markdown-it-py", "msgpack", "numpy"),
@@ -47,11 +49,11 @@ def uv(*words: str | Path) -> str:
 
 
 class Environment:
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, python: str) -> None:
         self.folder = folder
         self.root = folder / "venv"
         self.scripts = self.root / ("Scripts" if os.name == "nt" else "bin")
-        uv("venv", "--python", sys.executable, self.root)
+        uv("venv", "--python", python, self.root)
 
     def pip(self, verb: str, *words: str | Path) -> str:
         return uv("pip", verb, "--python", self.root, *words)
@@ -79,7 +81,16 @@ class Environment:
 
 @pytest.fixture
 def environment(tmp_path: Path) -> Environment:
-    return Environment(tmp_path)
+    if sys.platform != "linux":
+        return Environment(tmp_path, OLDEST_PYTHON)  # uv finds or downloads it.
+    get_python = ["sh", ROOT / "packaging" / "linux" / "get-python.sh", OLDEST_PYTHON]
+    return Environment(tmp_path, subprocess.run(get_python, stdout=subprocess.PIPE, text=True, check=True).stdout.strip())
+
+
+def test_headless_runs_on_this_python_with_the_newest_dependencies(tmp_path: Path) -> None:
+    environment = Environment(tmp_path, sys.executable)
+    environment.pip("install", f"{HEADLESS}[fast,tools]", "pytest")
+    environment.pass_the_example_of_the_manual()
 
 
 def test_headless_is_small(environment: Environment) -> None:

@@ -18,11 +18,11 @@ from kafkalab.version import __version__
 TOOLS_IMAGE: Final = f"kafkalab-relay:{__version__}"
 REQUIREMENTS: Final = (
     "kio>=0.7.1,<0.8",
-    "crc32c>=2.4,<3",
+    "crc32c>=2.7.1.post0,<3",
     "cramjam>=2.14,<3",
-    "google-re2>=1.1,<2",
-    "xxhash>=3.2,<5",
-    "msgspec>=0.19,<1",
+    "google-re2>=1.1.20251105,<2",
+    "xxhash>=3.4.2,<5",
+    "msgspec>=0.20,<1",
     "jmespath>=1.0,<2",
     "typer>=0.37.1,<0.38",
     "rich>=13.0,<16",
@@ -31,12 +31,12 @@ REQUIREMENTS: Final = (
     "truststore>=0.9,<1",
     "cryptography>=45",
     "joserfc>=1.4,<2",
-    "regex>=2023.10.3",
+    "regex>=2025.7.29",
     "confluent-kafka>=2.16,<3",
 )
 """What the tools need of ``kafkalab-headless[secure,tools]``. A test compares the two."""
 _DOCKERFILE: Final = """\
-FROM python:3.13-slim
+FROM python:3.15-slim
 COPY requirements.txt /opt/kafkalab/
 RUN pip install --no-cache-dir --retries 1 --only-binary :all: --requirement /opt/kafkalab/requirements.txt
 COPY kafkalab /opt/kafkalab/kafkalab
