@@ -41,7 +41,7 @@ PARTS: Final = (
     Part("icu", r"/libicu"),
     Part("openssl", r"/lib(ssl|crypto)", r"/(_ssl|_hashlib|_rust|librdkafka)\b", ("Apache-2.0.txt",)),
     Part("libffi", r"/(libffi|ffi-\d+\.dll)", r"/(_ctypes|_cffi_backend)\."),
-    Part("zlib", r"/(zlib|z-\w+)\.dll|/libz\.", r"/(zlib|librdkafka|Qt6?Core)\b"),
+    Part("zlib", r"/(zlib|(lib)?z-\w+)\.dll|/libz\.", r"/(zlib|librdkafka|Qt6?Core)\b"),
     Part("zstd", r"/zstd(-\w+)?\.dll|/libzstd\.", r"/(librdkafka|cramjam)\b"),
     Part("curl", r"/libcurl", r"/librdkafka\b"),
     Part("visual-cpp-runtime", r"/(vcruntime|msvcp|concrt|vcomp|vccorlib)140"),

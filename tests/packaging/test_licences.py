@@ -54,6 +54,11 @@ def test_sqlite_and_zstd_are_bundled_with_their_texts(tmp_path: Path, files: Seq
     assert "Zstandard" in (tmp_path / "licenses" / "zstd" / "zstd.txt").read_text(encoding="utf-8")
 
 
+def test_the_zlib_in_a_windows_wheel_gets_its_text(tmp_path: Path) -> None:
+    licences.collect(make_bundle(tmp_path, f"{PACKAGES}/confluent_kafka.libs/libz-a1a0da34.dll"))
+    assert [path.name for path in (tmp_path / "licenses").iterdir()] == ["zlib"]
+
+
 @pytest.mark.parametrize("suffix", ["abi3.so", "abi3t-x86_64-linux-gnu.so", "cpython-315-darwin.so", "pyd"])
 def test_the_licence_of_a_wheel_covers_its_extension_modules(tmp_path: Path, suffix: str) -> None:
     add_wheel(tmp_path, "fast", "fast-1.0.dist-info/LICENSE", f"fast/_native.{suffix}")
