@@ -1,9 +1,9 @@
 """Tests the Windows build under Wine on Linux. The tests cover the installer, clusters accessed by an external client, and the UI.
 
 Run this script with ``make try-windows``. Each step prints a line, and the script exits at the first failure. With ``--if-available``, an
-unresponsive package registry causes the script to print a notice and exit successfully. ``--setup-only`` runs only the steps in
-``try_setup.py``, which do not need a KafkaLab build. ``--short`` stops after the first cluster test. ``--journey`` runs only
-the steps in ``journey.py``.
+unresponsive package registry causes the script to print a notice and exit successfully. One that lacks Python or a package is a failure.
+``--setup-only`` runs only the steps in ``try_setup.py``, which do not need a KafkaLab build. ``--short`` stops after the first cluster
+test. ``--journey`` runs only the steps in ``journey.py``.
 """
 
 import os
@@ -44,6 +44,7 @@ LARGE_RECORD: Final = bytes(10_000)
 CLOSING_TIMEOUT_S: Final = 180.0
 """The timeout for shutting down a cluster. It is long because syncing files is slow under Wine."""
 BROKERS: Final = 3
+SMALL_DISK_MB: Final = 30
 QUIET: Final = {"log_level": 0}
 """Suppresses client logs about connections lost when a broker is killed."""
 CLEAN_SHUTDOWN_FILE: Final = ".kafka_cleanshutdown"
@@ -62,7 +63,7 @@ if not os.path.exists("has-run"):
 
 def refuse_bad_disks(setup: Path) -> None:
     """Check that the installer leaves nothing behind on a full or unwritable disk."""
-    for name, options in {"full": "size=30m", "closed": "size=30m,ro"}.items():
+    for name, options in {"full": f"size={SMALL_DISK_MB}m", "closed": f"size={SMALL_DISK_MB}m,ro"}.items():
         disk = wine.DRIVE_C / name
         disk.mkdir()
         mounted = subprocess.run(["mount", "-t", "tmpfs", "-o", options, "none", disk], check=False, capture_output=True)
@@ -440,16 +441,23 @@ def try_program(arguments: list[str]) -> None:
         wine.kill_all()
         if JOURNEY in arguments:
             return
-    refuse_bad_disks(setup)
     # Wine cannot start a shortcut whose target is in the Korean user's directory.
     program = wine.DRIVE_C / "KafkaLab"
-    installation.install(setup, f"/D={wine.windows_path(program)}", program=program)
-    done("the silent installation succeeded")
-    import_all(program)
+    with wine.kept_running():
+        # A failed installer looks for each of its files, which takes minutes under Wine if there are thousands.
+        refuse_bad_disks(try_setup.make_setup_of_size(2 * SMALL_DISK_MB) if is_short else setup)
+        installation.install(setup, f"/D={wine.windows_path(program)}", program=program)
+        done("the silent installation succeeded")
+        import_all(program)
     try_cluster(setup, program)
-    if is_short:
+    if not is_short:
+        try_the_rest(program)
+    with wine.kept_running():
         try_setup.remove_with_data(program)
-        return
+
+
+def try_the_rest(program: Path) -> None:
+    """Run the steps that ``--short`` leaves out."""
     simulate(program)
     with Screen() as screen:
         try_files(program, screen.display)
@@ -460,7 +468,6 @@ def try_program(arguments: list[str]) -> None:
     try_exercise(program)
     try_console(program)
     try_window(program, wine.FOLDER / "window.png")
-    try_setup.remove_with_data(program)
 
 
 def main(arguments: list[str]) -> None:
@@ -473,7 +480,8 @@ def main(arguments: list[str]) -> None:
         try:
             wine.begin()
             if JOURNEY not in arguments:
-                try_setup.run()
+                with wine.kept_running():
+                    try_setup.run()
             if SETUP_ONLY not in arguments:
                 try_program(arguments)
         finally:

@@ -92,6 +92,12 @@ def run() -> None:
     done("when KafkaLab could not start, the uninstaller's option to delete data removed only the settings")
 
 
+def make_setup_of_size(megabytes: int) -> Path:
+    """Make an installer that writes this much, in a few files."""
+    padding = {f"{PACKAGES}padding/{number % 3}/{number}.pyd": "x" * 1_000_000 for number in range(megabytes)}
+    return _make_setup("large", NEW | padding)
+
+
 def remove_with_data(program: Path) -> None:
     """Run the real uninstaller with "Clusters and settings" selected, and check that it removes the clusters but keeps the user's files."""
     script = _write(wine.DRIVE_C, {"make_clusters.py": MAKE_CLUSTERS}) / "make_clusters.py"

@@ -8,8 +8,8 @@ import re
 import subprocess
 import threading
 import time
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from queue import Empty, SimpleQueue
 from typing import Final
@@ -39,6 +39,16 @@ COMPLEX_PARTS: Final = {
 }
 
 
+def _environment() -> dict[str, str]:
+    # Disable winemenubuilder, which would add Start menu entries and file associations to the user's real desktop.
+    overrides = "mscms=n;mshtml=;mscoree=;winemenubuilder.exe="
+    environment = {**os.environ, "WINEPREFIX": str(PREFIX), "WINEDEBUG": "-all", "WINEDLLOVERRIDES": overrides}
+    # The app is started without command-line options, so use an environment variable to stop it from binding the default ports.
+    environment["KAFKALAB_PORT"] = "0"
+    environment.pop("DISPLAY", None)
+    return environment
+
+
 class Program:
     """A process running under Wine. Under Wine, Python's standard streams work only if they are pipes.
 
@@ -52,12 +62,7 @@ class Program:
         variables: Mapping[str, str | None] | None = None,
         folder: Path | None = None,
     ) -> None:
-        # Disable winemenubuilder, which would add Start menu entries and file associations to the user's real desktop.
-        overrides = "mscms=n;mshtml=;mscoree=;winemenubuilder.exe="
-        environment = {**os.environ, "WINEPREFIX": str(PREFIX), "WINEDEBUG": "-all", "WINEDLLOVERRIDES": overrides}
-        # The app is started without command-line options, so use an environment variable to stop it from binding the default ports.
-        environment["KAFKALAB_PORT"] = "0"
-        environment.pop("DISPLAY", None)
+        environment = _environment()
         if display is not None:
             environment["DISPLAY"] = display
         environment |= variables or {}
@@ -128,6 +133,22 @@ def begin() -> None:
     """Create the Wine prefix."""
     PREFIX.mkdir(parents=True)
     Program("wineboot", "-i").end()
+
+
+@contextmanager
+def kept_running() -> Iterator[None]:
+    """Keep Wine's services running in a block that shows no window. All programs are killed before and after it.
+
+    Otherwise, each program starts the services again, and its output ends only when they have stopped, which takes seconds.
+    """
+    kill_all()
+    try:
+        for command in (["wineserver", "--persistent"], ["wine", "wineboot"]):
+            silent = subprocess.DEVNULL
+            subprocess.run(command, env=_environment(), stdin=silent, stdout=silent, stderr=silent, check=True, timeout=STEP_TIMEOUT_S)
+        yield
+    finally:
+        kill_all()
 
 
 def end_session(display: str) -> None:
