@@ -15,7 +15,7 @@ INSTALL_TIMEOUT_S = 600
 OLDEST_PYTHON = "3.14"
 """The lower bounds of the dependencies have no wheels for later versions."""
 LOWEST = ("--resolution", "lowest-direct")
-COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.20.0", "protobuf==6.31.1")
+COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.21.0", "protobuf==6.31.1")
 TEST_TOOLS = (
     *("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "syrupy", "hypothesis", "trustme", "fastavro", "kafka-python"),
     *("jmespath", "lark", "markdown-it-py", "msgpack", "numpy"),
