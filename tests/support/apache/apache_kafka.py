@@ -8,10 +8,12 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 from types import TracebackType
 from typing import Final, Self
 
+from kafkalab.lab.java.runtime import find_java
 from tests.support.ports import free_port
 
 FOLLOWED_VERSION: Final = "4.4.0"
@@ -34,10 +36,10 @@ def classpath(version: str = VERSION, profile: str = "") -> str:
     jars.
     """
     asked_for = hashlib.sha256(_POM.read_bytes() + profile.encode()).hexdigest()[:12]
-    cache = _CACHE_DIR / f"apache-kafka-{version}-{asked_for}.classpath"
-    jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep) if cache.exists() else []
+    cached = _CACHE_DIR / f"apache-kafka-{version}-{asked_for}.classpath"
+    jars = cached.read_text(encoding="utf-8").strip().split(os.pathsep) if cached.exists() else []
     if not jars or not all(os.path.exists(jar) for jar in jars):
-        cache.parent.mkdir(parents=True, exist_ok=True)
+        cached.parent.mkdir(parents=True, exist_ok=True)
         command = [
             "mvn",
             "-q",
@@ -46,24 +48,31 @@ def classpath(version: str = VERSION, profile: str = "") -> str:
             str(_POM),
             "dependency:build-classpath",
             f"-Dkafka.version={version}",
-            f"-Dmdep.outputFile={cache}",
+            f"-Dmdep.outputFile={cached}",
         ]
         done = subprocess.run([*command, *(["-P", profile] if profile else [])], capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"Maven cannot fetch Apache Kafka {version} (KAFKA_VERSION, like {FOLLOWED_VERSION}):\n{done.stdout}"
-        jars = cache.read_text(encoding="utf-8").strip().split(os.pathsep)
+        jars = cached.read_text(encoding="utf-8").strip().split(os.pathsep)
     # Any other SLF4J binding would override slf4j-simple.
     return os.pathsep.join(jar for jar in jars if "log4j-slf4j" not in jar and "reload4j" not in jar)
 
 
+@cache
+def quiet_java() -> tuple[str, ...]:
+    """Return the start of a command line for a JVM that adds no warnings of its own to what Kafka prints."""
+    runtime = find_java()
+    return runtime.path, *runtime.access_options
+
+
 def java(main: str, *arguments: str, heap: str = "512m", version: str = VERSION) -> list[str]:
     """Return the command line for a Kafka main class."""
-    return ["java", f"-Xmx{heap}", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classpath(version), main, *arguments]
+    return [*quiet_java(), f"-Xmx{heap}", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp", classpath(version), main, *arguments]
 
 
 def java_client(main: str, *arguments: str, jars: str | None = None) -> list[str]:
     """Return a client command line tuned for startup time rather than peak performance."""
     options = ["-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"]
-    return ["java", *options, "-cp", jars or classpath(), main, *arguments]
+    return [*quiet_java(), *options, "-cp", jars or classpath(), main, *arguments]
 
 
 @dataclass

@@ -9,7 +9,7 @@ from pathlib import Path
 from types import MappingProxyType, TracebackType
 from typing import Final, Self
 
-from tests.support.apache.apache_kafka import VERSION, classpath
+from tests.support.apache.apache_kafka import VERSION, classpath, quiet_java
 
 TIMEOUT_S: Final = 120.0
 _SOURCE: Final = Path(__file__).with_name("java") / "Tools.java"
@@ -68,7 +68,7 @@ class Said:
 
 def run_alone(name: str, *arguments: str, timeout: float = TIMEOUT_S) -> Said:
     """Run a tool in its own JVM. Some tools print only at JVM exit."""
-    command = ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"]
+    command = [*quiet_java(), "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"]
     done = subprocess.run(
         [*command, "-cp", classpath(), MAIN_CLASSES[name], *arguments], capture_output=True, text=True, timeout=timeout, check=False
     )
@@ -82,7 +82,13 @@ class Tools:
         self._process: subprocess.Popen[bytes] | None = None
 
     def __enter__(self) -> Self:
-        command = ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"]
+        command = [
+            *quiet_java(),
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+        ]
         command += ["-cp", classpath(), str(_SOURCE)]
         self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         return self
