@@ -77,14 +77,22 @@ serve: $(STAMPS)/packages
 test: $(STAMPS)/dev
 	PYTHONHASHSEED=0 $(PYTEST) -p no:hypothesispytest -n $(TEST_WORKERS) --maxprocesses 8 $(SELECT_TEST) $(ARGS)
 
-# Tests in which a timeout expires in real time run afterwards, when the machine is quiet. With ARGS, the selected tests run together.
+# Tests in which a timeout expires in real time mostly wait, but must get a CPU at once when they need it. So they have their own workers,
+# and the other tests run beside them at a lower priority. With ARGS, the selected tests run together.
 integration: $(STAMPS)/compiled
 ifeq ($(ARGS),)
-	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and integration and not real_timeouts" $(SKIP_ORACLE); first=$$?; \
-	$(PYTEST) -n $(QUIET_WORKERS) -m "$(USUAL) and real_timeouts" $(WITH_REAL_TIMEOUTS) && exit $$first
+	@$(MAKE) --no-print-directory --keep-going --jobs=2 integration-timed integration-untimed
 else
 	$(PYTEST) -n $(WORKERS) -m "$(USUAL) and integration" $(SKIP_ORACLE) $(ARGS)
 endif
+
+.PHONY: integration-timed integration-untimed
+
+integration-timed:
+	$(PYTEST) -n $(QUIET_WORKERS) -m "$(USUAL) and real_timeouts" $(WITH_REAL_TIMEOUTS)
+
+integration-untimed:
+	nice -n 10 env $(PYTEST) -n $(WORKERS) -m "$(USUAL) and integration and not real_timeouts" $(SKIP_ORACLE)
 
 newest:
 	sh packaging/linux/remove-venv.sh $(NEWEST)

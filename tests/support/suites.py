@@ -22,7 +22,7 @@ from hypothesis import is_hypothesis_test
 SUITES: Final = {
     "end_to_end": "one of the few tests in make test that may use real clusters, clients and processes",
     "integration": "uses threads, processes, the network, real time or chance, or is slow; only in make integration",
-    "real_timeouts": "an integration test in which a short timeout must expire in real time; these run separately",
+    "real_timeouts": "an integration test in which a short timeout must expire in real time; these have their own workers",
     "thorough": "more seeds and the slowest variants; only in make thorough",
     "oracle": "with Apache Kafka's own brokers, tools and clients, from Maven; only in make oracle",
 }

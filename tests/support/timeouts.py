@@ -2,7 +2,7 @@
 
 Clusters in the test's process get a long broker session timeout, and no retention check unless the test schedules one. A test that needs a
 session to expire calls :func:`expire_session`. If it depends on real time instead, it is marked ``real_timeouts``: its clusters keep their
-own timeouts, and ``make integration`` runs it after the other tests, when the machine is quiet.
+own timeouts, and ``make integration`` gives it priority over the other tests.
 """
 
 from collections.abc import Generator, Mapping
