@@ -7,6 +7,10 @@ import importlib
 import sys
 from typing import TYPE_CHECKING
 
+# An editable installation keeps its Python when the source is updated.
+if sys.version_info < (3, 14):  # noqa: UP036
+    raise ImportError(f"KafkaLab requires Python 3.14 or newer, but {sys.executable} is older. Install it in a new virtual environment.")
+
 from kafkalab.compat.modules import MovedModuleImporter
 from kafkalab.version import __version__
 

@@ -11,6 +11,7 @@ import typer
 
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.version import __version__
+from tests.support.other_pythons import OLDEST_USER_PYTHON, require_python
 
 
 def python(*arguments: str) -> subprocess.CompletedProcess[str]:
@@ -84,6 +85,14 @@ def test_importing_the_package_is_cheap_and_provides_lab() -> None:
     code = "import sys, kafkalab; before = 'kio' in sys.modules; print(before, kafkalab.Lab.__name__, 'PySide6' in sys.modules)"
     done = python("-c", code)
     assert done.stdout.strip() == "False Lab False", done.stderr
+
+
+@pytest.mark.integration
+def test_an_old_python_is_told_which_version_is_required() -> None:
+    command = [require_python(OLDEST_USER_PYTHON), "-B", "-m", "kafkalab", "--version"]
+    done = subprocess.run(command, cwd=Path(__file__).parents[3], capture_output=True, text=True, check=False)
+    assert done.returncode == 1
+    assert "Python 3.14" in done.stderr.splitlines()[-1]
 
 
 @pytest.mark.integration
