@@ -22,8 +22,9 @@ _GROUP_RULE: Final = re.compile(r"(\+-)?\+-{8,}+(?: (?:\d++|\.\.\.) -++)?")
 _GROUP_MARGIN: Final = re.compile(r"^ ++\| ?")
 _DETAIL: Final = re.compile(
     r"(?:DETAIL|HINT|CONTEXT|LINE \d++): |\[(?:SQL|parameters): |\(Background on |Failed validating |On instance"
-    r"|when serializing |lazy import of '[^']++' declared in "
+    r"|when serializing "
 )
+_LAZY_IMPORT_PLACE: Final = re.compile(r"lazy import of '[^']++' declared in ")
 _VALIDATION: Final = re.compile(r"\d++ validation errors? for ")
 _THREAD_STARTS: Final = ("_bootstrap", "_bootstrap_inner")
 _OUTERMOST_FUNCTIONS: Final = ("<module>", "_run_module_as_main", *_THREAD_STARTS)
@@ -157,6 +158,9 @@ class PythonTrace(Trace):
             return Step.ENDED
         is_indented = line.startswith((" ", "\t"))
         between = [text for text in undecided if text.strip(MARGIN)]
+        if not between and _LAZY_IMPORT_PLACE.match(content):
+            self._add_text([*undecided, line])
+            return Step.TAKEN
         follows_field_name = len(between) == 1 and " " not in between[0].strip() and bool(_VALIDATION.match(self._current.message))
         if (is_indented and follows_field_name) or (not between and (is_indented or _DETAIL.match(content))):
             self._extend_message(self._current, _without_margin([*undecided, line]))

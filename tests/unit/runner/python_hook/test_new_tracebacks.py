@@ -92,6 +92,7 @@ def test_a_lazy_import_fails_with_its_real_error(fail: Fail, imports: str, state
 
     assert exception.type == error[0]
     assert exception.message.startswith(error[1])
+    assert "lazy import" not in exception.message
     assert str(exception.location) == place
     assert exception.wrapper == ("RuntimeError: no rate is configured" if "wrapping" in imports else "")
     assert not exception.is_caught
