@@ -14,6 +14,7 @@ from kafkalab.cli.help_text import command_help, starts_cluster, usage
 from kafkalab.control.guesses import SIMILARITY_MIN, advice_for, advice_for_option, command_line
 
 _ROOT_OPTIONS: Final = ("--version", "--help", "-h", "--")
+_NUMBER_KINDS: Final = {"int_parsing": "a whole number", "float_parsing": "a number"}
 
 
 class OwnCommand(TyperCommand):
@@ -29,6 +30,9 @@ class OwnCommand(TyperCommand):
         typed = list(args)  # The parser consumes its list.
         try:
             return super().parse_args(ctx, args)
+        except typer.BadParameter as error:
+            _quote_bad_number(error)
+            raise
         except Exception as error:
             # Typer keeps the class in a private package.
             if type(error).__name__ == "NoSuchOption":
@@ -102,6 +106,14 @@ def reject_command(group: Sequence[str], words: Sequence[str], known: Iterable[s
     listing = f"{command_line(['help', *(group or ['all'])])} lists the commands."
     advice = advice_for([*group, *words]) or _nearest(words[0], known, listing)
     _reject(f"{command_line(group)}: No such command {words[0]!r}.", advice)
+
+
+def _quote_bad_number(error: typer.BadParameter) -> None:
+    """Replace the message of pydantic, with which Typer converts values. It omits the value."""
+    list_problems = getattr(error.__cause__, "errors", list)
+    for problem in list_problems():
+        if kind := _NUMBER_KINDS.get(problem["type"]):
+            error.message = f"{problem['input']!r} is not {kind}."
 
 
 def _nearest(word: str, known: Iterable[str], otherwise: str) -> str:

@@ -42,7 +42,7 @@ def parse_topic(text: str, *, on_zookeeper: bool = False) -> NewTopic:
     """
     match = _TOPIC.fullmatch(text)
     if match is None:
-        forms = "NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, such as orders:3"
+        forms = "NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, with numbers from 1, such as orders:3"
         raise ValueError(
             f"{text!r} is not a valid topic. Use {forms}. Put configs last: orders:3:cleanup.policy=compact,retention.ms=60000."
         )

@@ -2332,6 +2332,10 @@
       <translation>임시 디렉터리를 만들 수 없습니다: {error}. 공간을 확보하거나 TMPDIR을 다른 디렉터리로 설정하세요.</translation>
     </message>
     <message>
+      <source>{path} is a file. Choose a directory for the data.</source>
+      <translation>{path} 경로는 파일입니다. 데이터를 저장할 디렉터리를 선택하세요.</translation>
+    </message>
+    <message>
       <source>The data directory {path} cannot be used: {error}. Change its permissions or choose another directory.</source>
       <translation>{path} 데이터 디렉터리를 사용할 수 없습니다: {error}. 권한을 바꾸거나 다른 디렉터리를 선택하세요.</translation>
     </message>

@@ -53,6 +53,8 @@ class ClusterDirectories:
         except OSError as e:
             if e.errno == errno.ENOSPC:
                 raise _disk_full_error(data_dir, 0) from e
+            if data_dir.is_file():
+                raise HostError(translatable("{path} is a file. Choose a directory for the data.").format(path=data_dir)) from e
             raise HostError(
                 translatable(
                     "The data directory {path} cannot be used: {error}. Change its permissions or choose another directory."

@@ -82,6 +82,13 @@ def test_a_tool_keeps_its_exit_status(line, command):
     assert suggested(result.stderr) == [command]
 
 
+@pytest.mark.parametrize(("line", "value"), [("serve --brokers three", "'three'"), ("audit --time-limit 1,5 -- true", "'1,5'")])
+def test_a_bad_number_is_quoted(line, value):
+    result = run(line)
+    assert result.exit_code == 2
+    assert value in result.output
+
+
 def test_a_plain_ctl_call_gets_the_same_advice(monkeypatch, capsys):
     monkeypatch.setattr(sys, "argv", ["kafkalab", "ctl", "status"])
     monkeypatch.setattr(__main__, "block_hypothesis", lambda: None)

@@ -233,9 +233,9 @@ def test_a_directory_that_cannot_be_written_to_is_rejected_with_a_suggested_fix(
 ) -> None:
     (tmp_path / "closed" / ".lock").mkdir(parents=True)
     (tmp_path / "file").touch()
-    for name in ("closed", "file"):
+    for name, advice in {"closed": "cannot be used: .* or choose another directory", "file": "is a file"}.items():
         host = ClusterHost(ClusterOptions(data_dir=tmp_path / name), runner_factory=cluster)
-        with pytest.raises(HostError, match=rf"{name} cannot be used: .* or choose another directory"):
+        with pytest.raises(HostError, match=f"{name} {advice}"):
             host.start()
         host.close()
     monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=300_000))
