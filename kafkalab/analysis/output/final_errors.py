@@ -8,6 +8,7 @@ from typing import Final
 from kafkalab.analysis.output.build_reports import is_exit_notice, is_tool_line
 from kafkalab.analysis.output.frames import FRAME_LENGTH_MAX
 from kafkalab.analysis.output.log_lines import reports_failure, starts_entry
+from kafkalab.analysis.output.runtime_warnings import is_runtime_warning
 from kafkalab.analysis.output.text_reader import Found
 from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
@@ -34,7 +35,8 @@ _PLAIN_FAILURE: Final = re.compile(r"\b(?:invalid|unexpected|missing|refused|den
 
 def final_error(last_lines: Sequence[OutputLine]) -> Found | None:
     """Return the error in the last lines of a program that has exited with a failure."""
-    lines = [line._replace(text=line.text[:FRAME_LENGTH_MAX]) for line in last_lines if line.text.strip()]
+    printed = [line for line in last_lines if line.text.strip() and not is_runtime_warning(line.text)]
+    lines = [line._replace(text=line.text[:FRAME_LENGTH_MAX]) for line in printed]
     for index, line in enumerate(lines):
         if (error := _compiler_error(line.text)) is not None:
             return _found(_with_symbol(error, lines[index + 1 : index + 1 + _SYMBOL_LINES_MAX]), lines[index:])

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.analysis.output.build_reports import is_tool_line
+from kafkalab.analysis.output.runtime_warnings import is_runtime_warning
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 
@@ -20,7 +21,7 @@ _END_OF_TRACE: Final = re.compile(r"\s|[}\]]|Node\.js v\d|exit status \d|Caused 
 
 def last_line_after(exception: PrintedException, at_ms: float, lines: Sequence[OutputLine]) -> OutputLine | None:
     """Return the program's own last line, if it came after the exception that was printed at ``at_ms``."""
-    since = [line for line in lines if line.at_ms >= at_ms and line.text.strip()]
+    since = [line for line in lines if line.at_ms >= at_ms and line.text.strip() and not is_runtime_warning(line.text)]
     trace = [index for index, line in enumerate(since) if _belongs_to(exception, line.text)]
     for index, line in reversed(list(enumerate(since))):
         if trace and index <= trace[-1]:
