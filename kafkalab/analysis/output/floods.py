@@ -19,7 +19,8 @@ _FIRST_FRAME: Final = re.compile(rb'\n(?:[ \t]++at |  (File "))')
 _UNINDENTED: Final = re.compile(rb"\n(?![ \t]|\r?\n\tat )")
 _JAVA_CAUSE: Final = re.compile(rb"\n(?:Caused|Wrapped) by: ([^:\n]*+).*+(?:\n(?![ \t]).*+){0,20}?(?=\n[ \t])")
 _PYTHON_END: Final = re.compile(
-    rb"\n([\w.]*+).*+((?:\n(?!Traceback)\S.*+){0,20}?\n\r?\n(?:During handling|The above exception).*+\n\r?\nTraceback.*+)?"
+    rb"\n([\w.]*+).*+((?:\n(?!Traceback)\S.*+){0,20}?\n\r?\n"
+    rb"(?:During handling|The above exception|Uncaught in the interpreter).*+\n\r?\nTraceback.*+)?"
 )
 _LEADING_TYPE: Final = re.compile(rb"[A-Za-z][\w.$]*+(?=:|\r?$)")
 _LATER_TYPE: Final = re.compile(rb"(?<![\w.$])[\w.$]++(?<=Error|ption)(?=:|\r?$)")
