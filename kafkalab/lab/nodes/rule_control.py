@@ -138,6 +138,11 @@ class RuleControl:
             # A caller that sees the hit and then queries the node must find the verdict applied.
             answer(verdict)
 
+    def hits_of(self, rule: AddedRule) -> int:
+        """Return a rule's hit count, but not while a hit has been counted and its verdict not yet sent."""
+        with self._counted:
+            return rule.state.hits
+
     def wait_for(self, settled: Callable[[], bool], timeout: float) -> bool:
         """Wait until the fault rules' counters satisfy a condition. Return False on timeout."""
         with self._counted:
@@ -194,7 +199,7 @@ class AddedRule:
     @property
     def hits(self) -> int:
         """The number of requests that the rule has affected. The count is incremented before the client can observe the fault."""
-        return self.state.hits
+        return self._control.hits_of(self)
 
     @property
     def seen(self) -> int:
