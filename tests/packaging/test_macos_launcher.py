@@ -14,8 +14,10 @@ from kafkalab.tools.launchers import write_launchers
 
 SOURCE = Path(__file__).parents[2] / "packaging" / "macos" / "launcher.c"
 REPORTER = """
-import json, os, signal, sys
-signal.signal(signal.SIGTERM, lambda *_: sys.exit(7))
+import json, os, signal, sys, threading
+# A handler would not run if the signal arrived just before the read began.
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+threading.Thread(target=lambda: signal.sigwait([signal.SIGTERM]) and os._exit(7), daemon=True).start()
 print(json.dumps({"pid": os.getpid(), "parent": os.getppid(), "arguments": sys.argv[1:]}), flush=True)
 sys.stdin.read()
 sys.exit(3)
