@@ -4,7 +4,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from kafkalab.analysis.ledger.statement import TopicLedger
-from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.telemetry.ledger import LedgerEntry
@@ -13,6 +12,7 @@ from kafkalab.lab.queries.findings import ClientFindings
 from kafkalab.lab.query import query
 
 if TYPE_CHECKING:
+    from kafkalab.analysis.why.chain import Chain
     from kafkalab.analysis.why.history import EventHistory
     from kafkalab.engine.telemetry.voice import Voice
     from kafkalab.lab.watchers.ledger import LedgerWatch
@@ -53,7 +53,7 @@ class LedgerAccess(ClientFindings):
         return replace(counts, applications=ApplicationLedgers(counts.by_application, container_aliases(self._names_dir)))
 
     @query()
-    def why(self, entry: LedgerEntry) -> Chain:
+    def why(self, entry: LedgerEntry) -> "Chain":
         """Return the chain of events that led to a ledger entry, such as ``lab.ledger("orders").lost.entries[0]``.
 
         :raises HostError: if the argument is not a ledger entry.

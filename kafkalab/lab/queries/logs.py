@@ -2,11 +2,11 @@
 
 from typing import TYPE_CHECKING
 
-from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.lab.query import query
 
 if TYPE_CHECKING:
+    from kafkalab.engine.log.cells import Cells
     from kafkalab.lab.nodes.log_access import LogAccess
 
 
@@ -16,7 +16,7 @@ class LogQueries:
     _logs: LogAccess
 
     @query()
-    def read_records(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> Cells:
+    def read_records(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> "Cells":
         """Read a range of up to 256 offsets from one replica's local log. The replica can be a follower, and the range can extend beyond
         the high watermark.
 

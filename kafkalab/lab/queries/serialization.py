@@ -21,8 +21,10 @@ from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
+from kafkalab.analysis.why.chain import Chain
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.listing import Listing
+from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.ledger import LedgerEntry
@@ -32,7 +34,7 @@ from kafkalab.lab.command import Command, Settings
 from kafkalab.lab.nodes.rule_control import AddedRule
 from kafkalab.lab.query import Query
 
-_DEFERRED_TYPES: Final = {"Row": Row}
+_DEFERRED_TYPES: Final = {cls.__name__: cls for cls in (Cells, Chain, Row)}
 """The types that query modules import only under ``TYPE_CHECKING``, to keep the app's startup fast."""
 
 TIMEOUT_S_MAX: Final = 600
