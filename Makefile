@@ -235,9 +235,10 @@ clean:
 	sh packaging/linux/remove-venv.sh "$(VENV)"
 	sh packaging/linux/remove-venv.sh $(NEWEST)
 	rm -f $(NEWEST).txt
-	rm -rf build/cpython build/installers build/site build/doctrees build/kafka-tests .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	for mark in build/cpython/*/installed-in; do [ ! -f "$$mark" ] || rm -rf "$${mark%/*}"; done
+	rm -rf build/installers build/site build/doctrees build/kafka-tests .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
 	rm -f dist/KafkaLab-*-windows-x64-setup.exe dist/KafkaLab-*-windows-x64.zip dist/KafkaLab-*-macos-arm64.zip dist/KafkaLab-*-macos-x64.zip
 	rm -f dist/KafkaLab-*-linux-x64.tar.gz dist/kafkalab_*_amd64.deb dist/SHA256SUMS
 	rm -f dist/kafkalab-*-py3-none-any.whl dist/kafkalab_headless-*-py3-none-any.whl
-	@rmdir build dist 2>/dev/null || true
+	@rmdir build/cpython build dist 2>/dev/null || true
 	find kafkalab packaging tests -name __pycache__ -type d -exec rm -rf {} +

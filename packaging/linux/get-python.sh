@@ -39,6 +39,7 @@ find_older_python() {
 
 # The Python gets its final name only when it is complete.
 fetch() {
+    [ ! -e "$folder" ] || [ -f "$folder/installed-in" ] || give_up "$folder is in the way, and make did not create it."
     echo "Python $version is not installed. Fetching it from conda-forge into build/cpython/$version ..."
     find_older_python
     sh "$scripts/require-venv-module.sh" "$older"

@@ -201,7 +201,8 @@ def test_make_clean_removes_only_build_output(checkout: Path, option: str) -> No
     python = write(checkout / "python", script)
     assert run("make", "env/stamps/venv", "VENV=env", folder=checkout, PYTHON=str(python)).returncode == 0
     made = [checkout / "env" / "bin", write(checkout / "dist/kafkalab_1.0_amd64.deb"), write(checkout / "build/installers/part")]
-    kept = [write(checkout / name) for name in ("env/notes.txt", "dist/slides.zip", "build/mine/part")]
+    kept = [write(checkout / name) for name in ("env/notes.txt", "dist/slides.zip", "build/mine/part", "build/cpython/3.15/mine.c")]
+    made.append(write(checkout / "build/cpython/3.14/installed-in").parent)
     assert all(path.exists() for path in made)
     assert run("make", "clean", "VENV=env", folder=checkout).returncode == 0
     assert [path for path in (*made, *kept) if path.exists()] == kept
