@@ -100,7 +100,8 @@ class Program(Service):
         self._restarts = 0
         self._servers = proxy or lab.bootstrap_servers
         self.instances: list[subprocess.Popen[bytes]] = []
-        self._toolchain, self._build = toolchain_of(library), build(library)
+        self._toolchain = toolchain_of(library)
+        self._build = build(library)
         self._directory = parent / self.name
         self._directory.mkdir()
         self._program = self._directory / self._toolchain.installed_as.format(name=self.name)

@@ -29,7 +29,9 @@ def records(count):
 STAND_IN_CLIENT = """
 class Message:
     def __init__(self, topic, partition, offset):
-        self.topic, self.partition, self.offset = lambda: topic, lambda: partition, lambda: offset
+        self.topic = lambda: topic
+        self.partition = lambda: partition
+        self.offset = lambda: offset
         self.error = self.latency = lambda: None
 """
 FAILURES = """
