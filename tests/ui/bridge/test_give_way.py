@@ -13,7 +13,7 @@ from tests.support.waiting import WAIT_S
 pytestmark = pytest.mark.integration
 
 # With this switch interval, a worker keeps the GIL until it releases it inside Qt. The main thread therefore always destroys objects while
-# signals are being emitted.
+# signals are being emitted. Once the relay is closed, a worker no longer calls Qt, and only the interval makes it give up the GIL.
 BUSY_WORKERS = """
 import sys, threading
 from PySide6.QtCore import QCoreApplication, QObject
@@ -33,7 +33,7 @@ def send_often(window):
 
 app, stopped = QCoreApplication(), threading.Event()
 give_way.TURN_S = give_way.WAIT_MAX_S = 0
-sys.setswitchinterval(1000)
+sys.setswitchinterval(0.05)
 for _ in range(8):
     window = QObject(app)
     globals()[sys.argv[1]](window)
