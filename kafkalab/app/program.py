@@ -78,8 +78,8 @@ class _Application:
     _sessions: list[Session] = field(default_factory=list)
     _windows: asyncio.TaskGroup = field(default_factory=asyncio.TaskGroup)
 
-    async def run(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None, complaint: str) -> int:
-        session = self._open(entry, process, lesson)
+    async def run(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None, complaint: str, is_mode_chosen: bool) -> int:
+        session = self._open(entry, process, lesson, is_mode_chosen=is_mode_chosen)
         if complaint:
             session.window.tell(complaint, action=session.window.registry["clusters.show"])
         with _on_termination_signal(self._quit):
@@ -122,7 +122,7 @@ class _Application:
         own = [session for session in self._sessions if isinstance(session, DesktopApp)]
         return [address for session in own for address in session.gateway.bootstrap_servers().split(",")]
 
-    def _create_session(self, entry: SavedCluster, process: ChildProcess | None) -> Session:
+    def _create_session(self, entry: SavedCluster, process: ChildProcess | None, is_mode_chosen: bool) -> Session:
         if entry.options is not None:
             entry = replace(entry, options=replace(entry.options, control=self.control))
             own = DesktopApp(self.app, Switcher(self.library, entry), self.settings, process)
@@ -144,14 +144,18 @@ class _Application:
             return LabSession(self.app, Switcher(self.library, lab_entry(lab)), self.settings, lab)
         from kafkalab.app.attached_session import AttachedSession
 
+        if not is_mode_chosen:
+            entry = replace(entry, is_read_only=True)
         attached = AttachedSession(self.app, Switcher(self.library, entry), self.settings)
         SavedIncidents(attached, self.library.incidents_file(entry)).load()
         if problem:
             attached.window.tell(tr_message(problem), error=True)
         return attached
 
-    def _open(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None = None) -> Session:
-        session = self._create_session(entry, process)
+    def _open(
+        self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None = None, *, is_mode_chosen: bool = True
+    ) -> Session:
+        session = self._create_session(entry, process, is_mode_chosen)
         self._sessions.append(session)
         session.switcher.open_keys = lambda: [other.switcher.current.key for other in self._sessions]
         session.switcher.own_addresses = self._own_addresses
@@ -256,7 +260,8 @@ def _first_entry(
             return last
         options = last.options
     if isinstance(options, Attachment):
-        return library.of_address(options.address, is_read_only=options.is_read_only, properties_file=options.properties_file)
+        is_read_only = options.is_read_only if options.is_mode_chosen else None
+        return library.of_address(options.address, is_read_only=is_read_only, properties_file=options.properties_file)
     free = with_free_folder(app, options, settings)
     return None if free is None else library.of_options(free, project)
 
@@ -312,10 +317,8 @@ def run(
         with loop, collecting_rarely():
             control = options.control if isinstance(options, ClusterOptions) else ControlOptions()
             program = _Application(app, settings, library, log_file, on_shown, Recordings(app, settings), control)
-            return int(
-                loop.run_until_complete(
-                    program.run(replace(entry, containers=containers, project=project), process, lesson, last.complaint)
-                )
-            )
+            entry = replace(entry, containers=containers, project=project)
+            is_mode_chosen = not isinstance(options, Attachment) or options.is_mode_chosen
+            return int(loop.run_until_complete(program.run(entry, process, lesson, last.complaint, is_mode_chosen)))
     finally:
         asyncio.set_event_loop(None)

@@ -71,7 +71,13 @@ def app(
             "--attach", metavar="HOST:PORT", help="Address of an existing Kafka cluster to inspect instead of starting a new cluster."
         ),
     ] = None,
-    read_only: Annotated[bool, typer.Option("--read-only", help="With --attach: do not allow changes to the cluster.")] = False,
+    read_only: Annotated[
+        bool | None,
+        typer.Option(
+            "--read-only/--allow-changes",
+            help="With --attach: forbid or allow changes. By default, only a running KafkaLab cluster can be changed.",
+        ),
+    ] = None,
     command_config: Annotated[
         Path | None, typer.Option("--command-config", metavar="FILE", help="With --attach: client properties for TLS and SASL.")
     ] = None,
@@ -100,7 +106,7 @@ def app(
     note_app_start()
     log_file = redirect_lost_stderr(default_log_file())
     set_up_log(log_level)
-    attaches = attach is not None or read_only or command_config is not None
+    attaches = attach is not None or read_only is not None or command_config is not None
     options = (
         read_attachment(attach, read_only, given, command_config)
         if attaches

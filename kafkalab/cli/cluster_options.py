@@ -282,7 +282,7 @@ def _given_flags(given: Given) -> list[str]:
     return [f"--{name.replace('_', '-')}" for name, value in given.items() if value not in (NOTHING_GIVEN[name], [])]
 
 
-def read_attachment(address: str | None, is_read_only: bool, given: Given, command_config: Path | None = None) -> Attachment:
+def read_attachment(address: str | None, is_read_only: bool | None, given: Given, command_config: Path | None = None) -> Attachment:
     """Build the connection settings for ``--attach``. If an option is invalid, print the error and exit."""
     from kafkalab.client.security import ClientSecurity
     from kafkalab.engine.common.config import ConfigError
@@ -292,14 +292,16 @@ def read_attachment(address: str | None, is_read_only: bool, given: Given, comma
 
     others = _given_flags(given)
     if address is None:
-        complaint = f"{'--read-only' if is_read_only else '--command-config'} needs --attach."
+        option = {True: "--read-only", False: "--allow-changes", None: "--command-config"}[is_read_only]
+        complaint = f"{option} needs --attach."
     elif others:
         complaint = f"--attach does not start a cluster. Remove {', '.join(others)}."
     else:
         try:
             properties_file = "" if command_config is None else str(command_config.absolute())
             ClientSecurity.of_file(properties_file)
-            return Attachment(bootstrap_address(address, has_properties=bool(properties_file)), is_read_only, properties_file)
+            address = bootstrap_address(address, has_properties=bool(properties_file))
+            return Attachment(address, bool(is_read_only), properties_file, is_mode_chosen=is_read_only is not None)
         except (ConfigError, HostError) as e:
             complaint = str(e)
     typer.echo(f"kafkalab app: {complaint}", err=True)

@@ -86,7 +86,7 @@ PAGES: Final[Mapping[str, HelpPage]] = {
         "app",
         [
             Example("Open the app on other ports. The word app is optional", "app --port 19092"),
-            Example("Inspect an existing cluster without changing it", "app --attach kafka.example.com:9092 --read-only"),
+            Example("Inspect an existing cluster without changing it", "app --attach kafka.example.com:9092"),
         ],
     ),
     "serve": HelpPage(

@@ -502,8 +502,12 @@
   <context>
     <name>kafkalab/ui/features/clusters/switching.py</name>
     <message>
-      <source>{name} (read-only)</source>
-      <translation>{name} (읽기 전용)</translation>
+      <source>{name} (attached, read-only)</source>
+      <translation>{name} (외부, 읽기 전용)</translation>
+    </message>
+    <message>
+      <source>{name} (attached)</source>
+      <translation>{name} (외부)</translation>
     </message>
     <message>
       <source>Clusters (current: {name})</source>

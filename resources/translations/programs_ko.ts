@@ -67,6 +67,14 @@
   <context>
     <name>kafkalab/ui/features/programs/feature.py</name>
     <message>
+      <source>A producer's records cannot be taken back. A consumer commits offsets, so its group's other members skip what it reads.</source>
+      <translation>프로듀서가 쓴 레코드는 되돌릴 수 없습니다. 컨슈머는 오프셋을 커밋하므로 그룹의 다른 멤버는 이 컨슈머가 읽은 레코드를 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>Start a built-in client</source>
+      <translation>내장 클라이언트 시작</translation>
+    </message>
+    <message>
       <source>Operate a built-in client</source>
       <translation>내장 클라이언트 조작</translation>
     </message>

@@ -275,6 +275,33 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/irreversible.py</name>
+    <message>
+      <source>Deleted records cannot be recovered.</source>
+      <translation>삭제된 레코드는 복구할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>If an offset moves forward or is deleted, the group can skip records.</source>
+      <translation>오프셋을 더 큰 값으로 옮기거나 삭제하면 그룹이 레코드를 건너뛸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>read_committed consumers skip the transaction's records.</source>
+      <translation>read_committed 컨슈머는 이 트랜잭션의 레코드를 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>Elects any live replica as leader. Records missing from that replica are lost.</source>
+      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
+    </message>
+    <message>
+      <source>Depending on its current value, changing {config} can delete records.</source>
+      <translation>현재 값에 따라 {config} 변경으로 레코드가 삭제될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>A replica that leaves a broker is deleted there. A partition with fewer replicas is lost sooner.</source>
+      <translation>브로커에서 빠지는 레플리카는 그 브로커에서 삭제됩니다. 레플리카가 적은 파티션은 더 쉽게 유실됩니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/bridge/launcher.py</name>
     <message>
       <source>Programs cannot be run from this window.</source>
@@ -326,29 +353,6 @@
     <message>
       <source>joining</source>
       <translation>참여 중</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/bridge/record_losses.py</name>
-    <message>
-      <source>Deleted records cannot be recovered.</source>
-      <translation>삭제된 레코드는 복구할 수 없습니다.</translation>
-    </message>
-    <message>
-      <source>If an offset moves forward or is deleted, the group can skip records.</source>
-      <translation>오프셋을 더 큰 값으로 옮기거나 삭제하면 그룹이 레코드를 건너뛸 수 있습니다.</translation>
-    </message>
-    <message>
-      <source>read_committed consumers skip the transaction's records.</source>
-      <translation>read_committed 컨슈머는 이 트랜잭션의 레코드를 건너뜁니다.</translation>
-    </message>
-    <message>
-      <source>Elects any live replica as leader. Records missing from that replica are lost.</source>
-      <translation>살아 있는 임의의 복제본을 리더로 만듭니다. 그 복제본에 없는 레코드는 유실됩니다.</translation>
-    </message>
-    <message>
-      <source>Depending on its current value, changing {config} can delete records.</source>
-      <translation>현재 값에 따라 {config} 변경으로 레코드가 삭제될 수 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -5517,6 +5521,14 @@
     <message>
       <source>Apply</source>
       <translation>적용</translation>
+    </message>
+    <message>
+      <source>The topic's consumers receive what you write. A record cannot be taken back.</source>
+      <translation>쓴 레코드는 토픽의 컨슈머에게 전달되며 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Write to {topic}</source>
+      <translation>{topic} 토픽에 쓰기</translation>
     </message>
   </context>
   <context>

@@ -138,6 +138,7 @@ def test_app_accepts_the_non_terminal_options_of_serve() -> None:
         "--attach",
         "--command-config",
         "--read-only",
+        "--allow-changes",
         "--reset-window",
         "--lesson",
         "--follow-command",

@@ -176,14 +176,14 @@ class Library:
             raise HostError(text.format(folder=folder))
         return self._in_folder(folder) or self.of_options(fitted(ClusterOptions(port=DEFAULT_PORT), folder))
 
-    def of_address(self, address: str, *, is_read_only: bool, properties_file: str = "") -> SavedCluster:
-        """Return the saved entry for the external cluster at this address. A cluster that was saved as read-only stays read-only."""
+    def of_address(self, address: str, *, is_read_only: bool | None = None, properties_file: str = "") -> SavedCluster:
+        """Return the saved entry for the external cluster at this address. Without ``is_read_only``, it keeps its saved mode."""
         known = [entry for entry in self.entries() if entry.address == address]
         entry = max(known, key=lambda candidate: candidate.is_read_only) if known else self._unsaved(address, address)
         return replace(
             entry,
             address=address,
-            is_read_only=is_read_only or entry.is_read_only,
+            is_read_only=entry.is_read_only if is_read_only is None else is_read_only,
             properties_file=properties_file or entry.properties_file,
         )
 

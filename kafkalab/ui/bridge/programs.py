@@ -1,6 +1,6 @@
 """Connects the built-in producers and consumers to the UI."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -67,6 +67,8 @@ class Programs(QObject):
         self.named, self.free_name, self.state_of, self.statuses = roster.named, roster.free_name, roster.state_of, roster.statuses
         self.stop, self.crash, self.remove, self.take_step = roster.stop, roster.crash, roster.remove, roster.take_step
         self.selected: ClientProgram | None = None
+        self.ask_before_start: Callable[[Callable[[], object]], object] = lambda start: start()
+        """A callback that every start passes. It calls its argument, now or later, if clients may run on this cluster."""
         self._cluster = cluster
         self._gateway = gateway
         self._timer = QTimer(self)
@@ -90,20 +92,32 @@ class Programs(QObject):
 
     def add(self, specs: Sequence[ProgramSpec], *, start: bool = True) -> None:
         """Add clients and select the first. An existing client with the same name is left unchanged."""
+        if start:
+            self.ask_before_start(partial(self._add, specs, start=True))
+        else:
+            self._add(specs, start=False)
+
+    def _add(self, specs: Sequence[ProgramSpec], *, start: bool) -> None:
         programs = [self.roster.add(spec) for spec in specs]
         self.selected = programs[0]
         for program in programs:
             if start and not program.is_alive:
-                self.start(program)
+                self._start(program)
         self._advance()
 
     def start(self, program: ClientProgram) -> None:
         """Start a built-in client, creating its topic first if necessary. The topic is not created on an external cluster."""
+        self.ask_before_start(partial(self._start, program))
+
+    def _start(self, program: ClientProgram) -> None:
         self._create_missing_topics(program.spec)
         self.roster.start(program)
 
     def change(self, program: ClientProgram, spec: ProgramSpec) -> None:
         """Start or restart a client with a new config."""
+        self.ask_before_start(partial(self._change, program, spec))
+
+    def _change(self, program: ClientProgram, spec: ProgramSpec) -> None:
         self._create_missing_topics(spec)
         self.roster.change(program, spec)
 

@@ -1,4 +1,4 @@
-"""Tests that a change that can make an attached cluster skip or delete records needs consent."""
+"""Tests that an irreversible change of an attached cluster needs consent."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,10 +9,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog
 from pytestqt.qtbot import QtBot
 
-from kafkalab.lab.commands.cluster import CLIENT_COMMANDS
 from kafkalab.ui.bridge.calls import Call, Several, call
 from kafkalab.ui.bridge.expectations.expectation import ANY_STATE
-from kafkalab.ui.bridge.record_losses import KEEP_RECORDS, LOSSES, loss_of
+from kafkalab.ui.bridge.irreversible import warning_of
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.changes.change_dialog import confirm
 from tests.support.window.large_cluster import attached_model
@@ -24,12 +23,8 @@ pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 SKIP = call("set_offsets", "billing", {"orders-0": 9})
 
 
-def test_every_command_of_an_attached_cluster_says_whether_it_can_lose_records() -> None:
-    assert sorted([*LOSSES, *KEEP_RECORDS]) == sorted(CLIENT_COMMANDS)
-
-
 @pytest.mark.parametrize(
-    ("asked", "can_lose"),
+    ("asked", "is_irreversible"),
     [
         (SKIP, True),
         (Several([call("remove_members", "billing"), SKIP], "", ""), True),
@@ -39,10 +34,16 @@ def test_every_command_of_an_attached_cluster_says_whether_it_can_lose_records()
         (call("alter_brokers", {"log.cleanup.policy": "compact"}), True),
         (call("elect_leaders"), False),
         (call("elect_leaders", unclean=True), True),
+        (call("add_partitions", "orders", 5), True),
+        (call("reassign", "orders", 0, [1]), True),
+        (call("move_replicas", {"orders-0": [1]}), True),
+        (call("cancel_moves"), True),
+        (call("remove_members", "billing"), True),
+        (call("create_topic", "orders"), False),
     ],
 )
-def test_the_arguments_decide_whether_records_can_be_lost(asked: Call | Several, can_lose: bool) -> None:
-    assert bool(loss_of(asked)) == can_lose
+def test_the_arguments_decide_whether_a_change_is_irreversible(asked: Call | Several, is_irreversible: bool) -> None:
+    assert bool(warning_of(asked)) == is_irreversible
 
 
 @pytest.fixture

@@ -94,7 +94,8 @@ def test_a_wrong_advertised_address_is_named() -> None:
     [
         ("--attach a:b:c", "not a valid address"),
         ("--attach ,", "Enter the address"),
-        ("--read-only", "needs --attach"),
+        ("--read-only", "--read-only needs --attach"),
+        ("--allow-changes", "--allow-changes needs --attach"),
         ("--attach a:b --port 0", "Remove --port"),
     ],
 )

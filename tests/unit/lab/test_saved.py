@@ -62,7 +62,8 @@ def test_an_existing_default_directory_is_the_first_cluster(folder: Path, tmp_pa
     library.attach("A", "127.0.0.1:1", is_read_only=True)
     assert library.entries()[0].options == ClusterOptions(brokers=1, controllers=1, port=9092, data_dir=folder, log_dirs=2)
     assert library.of_options(ClusterOptions(data_dir=folder / ".." / "mine")).name == "Default"
-    assert library.of_address("127.0.0.1:1", is_read_only=False).is_read_only
+    assert library.of_address("127.0.0.1:1").is_read_only
+    assert not library.of_address("127.0.0.1:1", is_read_only=False).is_read_only
 
 
 @pytest.mark.integration

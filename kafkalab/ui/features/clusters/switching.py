@@ -32,9 +32,11 @@ def install_switching(context: WindowContext, switcher: Switcher) -> None:
     def show_name() -> None:
         entry = switcher.current
         name = fit_name(entry.name, button.fontMetrics(), NAME_WIDTH_MAX)
-        marked = tr("{name} (read-only)") if entry.is_read_only else "{name}"
+        marked = "{name}"
+        if (attachment := context.cluster.attachment) is not None:
+            marked = tr("{name} (attached, read-only)") if attachment.is_read_only else tr("{name} (attached)")
         button.setText(caption(marked.format(name=name)) + " ▾")
-        button.setAccessibleName(tr("Clusters (current: {name})").format(name=entry.name))
+        button.setAccessibleName(tr("Clusters (current: {name})").format(name=marked.format(name=entry.name)))
         context.window.setWindowTitle(window_title(f"{marked.format(name=entry.name)} – KafkaLab"))
 
     context.services.clusters = switcher

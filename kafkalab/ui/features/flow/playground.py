@@ -21,6 +21,7 @@ from kafkalab.ui.features.flow.quick_settings import MANUAL_CONSUMER, NEW_PRODUC
 from kafkalab.ui.features.flow.replica_steps import step_replicas, why_no_step
 from kafkalab.ui.features.flow.topic_scene import TopicScene
 from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.changes.consent import with_consent
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.lessons import lessons_of
 from kafkalab.ui.theme.plain_text import caption
@@ -284,6 +285,9 @@ class Playground(QObject):
         if self._is_sandbox(topic):
             run()
             return
+        if self._context.consent.applies:
+            with_consent(self._context, question, effect, run)
+            return
         box = warning_box(self._view, question, effect)
         box.addButton(verb, QMessageBox.ButtonRole.AcceptRole).clicked.connect(lambda: run())
         box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole))
@@ -323,13 +327,22 @@ class Playground(QObject):
 
     def _take_step(self, step: ManualStep) -> None:
         """Have *Your consumer* take a step, and start it first if necessary."""
-        programs = self._programs
+        if self._is_manual_running():
+            self._start_and_step(step)
+        else:
+            self._programs.ask_before_start(partial(self._start_and_step, step))
+
+    def _start_and_step(self, step: ManualStep) -> None:
         if self._manual() is None:
             self._add_manual({})
         if (program := self._manual()) is not None and self._may_start(0):
-            programs.take_step(program, step)
-            if programs.state_of(program) not in (ProgramState.STARTING, ProgramState.RUNNING):
-                programs.start(program)
+            self._programs.take_step(program, step)
+            if not self._is_manual_running():
+                self._programs.start(program)
+
+    def _is_manual_running(self) -> bool:
+        program = self._manual()
+        return program is not None and self._programs.state_of(program) in (ProgramState.STARTING, ProgramState.RUNNING)
 
     def _ask_offset(self) -> None:
         from kafkalab.ui.features.flow.commit_dialog import CommitDialog

@@ -1,5 +1,6 @@
 """The form in the topic diagram that lets the user send a single record."""
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
@@ -10,6 +11,7 @@ from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.flow.card_notes import placement_note
 from kafkalab.ui.features.flow.topic_clients import USER
 from kafkalab.ui.language import tr
+from kafkalab.ui.shell.changes.consent import with_consent_to_write
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.plain_text import visible_lines
@@ -116,6 +118,10 @@ class SendForm(QWidget):
             self.send()
 
     def send(self) -> None:
+        if self.topic in self._context.cluster.topics and self._job is None and self.is_offered and not self._context.gateway.why_not():
+            with_consent_to_write(self._context, self.topic, partial(self._write, self.topic))
+
+    def _write(self, topic: str) -> None:
         from kafkalab.client.client import KafkaClient
         from kafkalab.records.writing.conventions import Conventions
         from kafkalab.records.writing.encoding import SchemaMismatch, encode_content
@@ -123,10 +129,9 @@ class SendForm(QWidget):
         from kafkalab.records.writing.sending import RETRY_S
         from kafkalab.ui.shell.services.conventions import survey_of
 
-        known = self._context.cluster.topics.get(self.topic)
-        if known is None or self._job is not None or not self.is_offered or self._context.gateway.why_not():
+        gateway = self._context.gateway
+        if (known := self._context.cluster.topics.get(topic)) is None:
             return
-        topic, gateway = self.topic, self._context.gateway
         if reason := gateway.why_no_address():
             self._context.tell(f"{reason}\n{tr('Nothing was written.')}", error=True)
             return

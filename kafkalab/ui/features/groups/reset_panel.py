@@ -199,7 +199,7 @@ class ResetPanel(StageView):
         effects = _effects(self._changes)
         if (group := self._context.cluster.groups.get(reset.group)) is not None and group.members:
             effects.append(tr("These numbers can change until the group is empty."))
-        loss = "\n".join(effects) or self._context.consent.loss_of(asked)
+        loss = "\n".join(effects) or self._context.consent.warning_of(asked)
         dialog = ConsentDialog(self._context, tr_message(call("reset_offsets", reset.group).text()), loss)
         dialog.accepted.connect(partial(self._schedule, reset))
         dialog.open()

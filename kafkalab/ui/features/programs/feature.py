@@ -11,6 +11,7 @@ from kafkalab.ui.bridge.expectations.expectation import Expectation
 from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.programs import PRESETS, ClientProgram, Kind, ProgramPreset, Programs, ProgramSpec, ProgramState
 from kafkalab.ui.language import tr
+from kafkalab.ui.shell.changes.consent import with_consent
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
 from kafkalab.ui.shell.parts.stage import CLIENTS
 from kafkalab.ui.widgets.actions import Action
@@ -21,6 +22,8 @@ _ACTIVE: Final = (ProgramState.STARTING, ProgramState.RUNNING)
 def install(context: WindowContext) -> None:
     """Add the view and the actions."""
     programs = Programs(context.cluster, context.gateway, context)
+    warning = tr("A producer's records cannot be taken back. A consumer commits offsets, so its group's other members skip what it reads.")
+    programs.ask_before_start = partial(with_consent, context, tr("Start a built-in client"), warning)
     context.attention.resting_changed.connect(programs.set_resting)
     programs.topic_refused.connect(context.tell_failure)
     programs.command_sent.connect(lambda: context.undo.push_irreversible(tr("Operate a built-in client")))

@@ -23,6 +23,7 @@ from kafkalab.ui.features.writing.resend_rows import Cells, Row, explanation, ov
 from kafkalab.ui.features.writing.sending_dialog import explain
 from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.shell.changes.consent import with_consent_to_write
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.dead_letters import note_resent
 from kafkalab.ui.shell.services.records import show_written
@@ -102,10 +103,14 @@ class DeadLetterDialog(RecordsDialog):
         elif (resending := self.resending) is None:
             self._plan()
         else:
-            self._is_submitted = True
-            total = resending.count("unsent", "in doubt", "sent")
-            self.only_reads = False
-            self._with_client(lambda client, job: resending.run(client, lambda sent: job.report((sent, total)), job.send), tr("Resending…"))
+            topics = ", ".join(sorted({target.topic for target in resending.targets}))
+            with_consent_to_write(self.context, topics, lambda: self._resend(resending), self)
+
+    def _resend(self, resending: Resending) -> None:
+        self._is_submitted = True
+        total = resending.count("unsent", "in doubt", "sent")
+        self.only_reads = False
+        self._with_client(lambda client, job: resending.run(client, lambda sent: job.report((sent, total)), job.send), tr("Resending…"))
 
     def ended(self, error: Exception | None) -> None:
         self._show_rows()

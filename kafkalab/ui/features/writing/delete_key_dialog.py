@@ -48,7 +48,7 @@ class DeleteKeyDialog(SendingDialog):
 
     def submit(self) -> None:
         if self.consent_box.isChecked() or not self.context.consent.applies:
-            super().submit()
+            self.context.consent.act(super().submit)
 
     def next_sending(self) -> Sending:
         record = self._record

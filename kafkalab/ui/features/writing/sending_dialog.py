@@ -14,6 +14,7 @@ from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Records, Sendin
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.records_dialog import RecordsDialog, row_of
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.shell.changes.consent import with_consent_to_write
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.conventions import survey_of
 from kafkalab.ui.shell.services.records import show_written
@@ -66,7 +67,10 @@ class SendingDialog(RecordsDialog):
         refusal = self.context.gateway.why_not() or self.context.gateway.why_no_address()
         if reason := refusal or ("" if self.topic.currentText() else tr("Choose a topic")):
             self.say(reason, "error")
-            return
+        else:
+            with_consent_to_write(self.context, self.topic.currentText(), self._send, self)
+
+    def _send(self) -> None:
         try:
             sending = self.sending = self.next_sending()
         except ValueError as error:

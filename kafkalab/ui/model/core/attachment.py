@@ -15,3 +15,5 @@ class Attachment:
     is_read_only: bool = False
     properties_file: str = ""
     """The path of the client properties file with the TLS and SASL configs, if the cluster requires them."""
+    is_mode_chosen: bool = True
+    """False if the user has neither forbidden nor allowed changes. Only a running KafkaLab cluster can then be changed."""

@@ -80,9 +80,9 @@ class ChangeDialog(FormDialog):
         return super().fault() or ("" if is_confirmed else tr("Fill in the required fields."))
 
     def needs_consent(self) -> bool:
-        """Whether the change can make an attached cluster skip or delete records."""
+        """Whether the change is irreversible, and the cluster is attached."""
         consent = self._context.consent
-        return consent.applies and self.problem() is None and bool(consent.loss_of(self.read()))
+        return consent.applies and self.problem() is None and bool(consent.warning_of(self.read()))
 
     def python(self) -> str:
         """The equivalent Python call; empty while a field is invalid."""

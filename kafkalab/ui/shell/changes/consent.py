@@ -1,8 +1,8 @@
-"""Asks for consent to a change that can make an attached cluster skip or delete records."""
+"""Asks for consent to an irreversible change of an attached cluster."""
 
 from collections.abc import Callable
 
-from PySide6.QtWidgets import QCheckBox
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.language import tr, tr_message
@@ -29,9 +29,9 @@ class ConsentBox(QCheckBox):
 class ConsentDialog(FormDialog):
     """Asks about a change that has no dialog of its own."""
 
-    def __init__(self, context: WindowContext, title: str, loss: str) -> None:
-        super().__init__(context.window, title, tr("Apply"), width=560)
-        self.effect = label(loss, "warn", wrap=True)
+    def __init__(self, context: WindowContext, title: str, warning: str, parent: QWidget | None = None) -> None:
+        super().__init__(parent or context.window, title, tr("Apply"), width=560)
+        self.effect = label(warning, "warn", wrap=True)
         self.consent_box = ConsentBox(context)
         for widget in (label(title, "heading", wrap=True), self.effect, self.consent_box):
             self.body.addWidget(widget)
@@ -53,6 +53,25 @@ def ask_for_consent(context: WindowContext, asked: Call | Several, decide: Calla
     if context.consent.take(asked):
         decide(True)
         return
-    dialog = ConsentDialog(context, tr_message(asked.text(context.cluster.node_name)), f"▲ {context.consent.loss_of(asked)}")
+    dialog = ConsentDialog(context, tr_message(asked.text(context.cluster.node_name)), f"▲ {context.consent.warning_of(asked)}")
     dialog.finished.connect(lambda result: decide(result == ConsentDialog.DialogCode.Accepted))
     dialog.open()
+
+
+def with_consent(context: WindowContext, title: str, warning: str, change: Callable[[], object], parent: QWidget | None = None) -> None:
+    """Run a change that is not one command, such as a write. On an attached cluster, it runs only if the user agrees.
+
+    :param parent: the dialog that asks for the change, if any.
+    """
+    if not context.consent.applies:
+        change()
+        return
+    dialog = ConsentDialog(context, title, f"▲ {warning}", parent)
+    dialog.accepted.connect(lambda: context.consent.act(change))
+    dialog.open()
+
+
+def with_consent_to_write(context: WindowContext, topic: str, write: Callable[[], object], parent: QWidget | None = None) -> None:
+    """Like :func:`with_consent`, for writing records."""
+    warning = tr("The topic's consumers receive what you write. A record cannot be taken back.")
+    with_consent(context, tr("Write to {topic}").format(topic=topic), warning, write, parent)

@@ -1,7 +1,9 @@
 """Tracks which changes to an attached cluster need the user's consent, and which one has it."""
 
+from collections.abc import Callable
+
 from kafkalab.ui.bridge.calls import Call, Several
-from kafkalab.ui.bridge.record_losses import loss_of
+from kafkalab.ui.bridge.irreversible import warning_of
 from kafkalab.ui.model.cluster import ClusterModel
 
 
@@ -11,15 +13,16 @@ class Consent:
     def __init__(self, cluster: ClusterModel) -> None:
         self._cluster = cluster
         self._given_for: Call | Several | None = None
+        self._is_acting = False
 
     @property
     def applies(self) -> bool:
-        """Whether the cluster is attached and can be changed."""
-        return self._cluster.can("change") and not self._cluster.can("manage")
+        """Whether the cluster is attached and can be changed, and the user has not just agreed to what is being done."""
+        return self._cluster.can("change") and not self._cluster.can("manage") and not self._is_acting
 
-    def loss_of(self, asked: Call | Several) -> str:
+    def warning_of(self, asked: Call | Several) -> str:
         """Return why a change needs consent, or an empty string if it needs none."""
-        return loss_of(asked) if self.applies else ""
+        return warning_of(asked) if self.applies else ""
 
     def give(self, asked: Call | Several) -> None:
         """Note that the user has agreed to the change that is sent next."""
@@ -29,4 +32,12 @@ class Consent:
         """Return whether a change may run now. Consent is valid once, so Redo asks again."""
         is_given = asked is self._given_for
         self._given_for = None
-        return is_given or not self.loss_of(asked)
+        return is_given or not self.warning_of(asked)
+
+    def act(self, agreed: Callable[[], object]) -> None:
+        """Run what the user has just agreed to. Its steps do not ask again."""
+        self._is_acting = True
+        try:
+            agreed()
+        finally:
+            self._is_acting = False

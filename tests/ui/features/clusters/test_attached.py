@@ -6,10 +6,12 @@ from pathlib import Path
 
 import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
-from PySide6.QtWidgets import QLabel
+from PySide6.QtWidgets import QLabel, QPushButton
 from pytestqt.qtbot import QtBot
+from typer.testing import CliRunner
 
 from kafkalab import Lab
+from kafkalab.cli import commands
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.features.records.view import RecordsView
@@ -116,6 +118,26 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
     with Lab(brokers=2, controllers=1, config=SMALL) as lab:
         address = lab.describe().node(2).address
         use_program(Attachment(address), tmp_path, script)
+
+
+@pytest.mark.parametrize(("options", "mode"), [([], "(attached, read-only)"), (["--allow-changes"], "(attached)")])
+def test_the_command_line_attaches_read_only_unless_it_allows_changes(
+    qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, options: list[str], mode: str
+) -> None:
+    def script(user: User) -> Steps:
+        window = user.session.window
+        yield lambda: user.banner.startswith("Not connected.")
+        assert any(mode in button.text() for button in window.top_bar.findChildren(QPushButton))
+        assert window.cluster.can("change") == bool(options)
+
+    asked = []
+    monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
+    monkeypatch.setattr("kafkalab.cli.set_up_log", lambda _: None)
+    monkeypatch.setattr("kafkalab.cli.open_app", lambda _, attachment, **__: asked.append(attachment) or 0)
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        CliRunner().invoke(commands, ["app", "--attach", f"127.0.0.1:{unused.getsockname()[1]}", *options])
+        use_program(asked[0], tmp_path, script)
 
 
 def test_wrong_addresses_are_explained_and_read_only_changes_nothing(qtbot: QtBot, tmp_path: Path) -> None:

@@ -77,7 +77,7 @@ def test_attaching_to_a_lab_gives_requests_faults_and_rewind(home: Path) -> None
             producer.produce("orders", b"first")
             assert producer.flush(60) == 0
         lab.flush_telemetry()
-        use_program(Attachment(address.replace("127.0.0.1", "localhost")), home, script)
+        use_program(Attachment(address.replace("127.0.0.1", "localhost"), is_mode_chosen=False), home, script)
 
 
 @pytest.mark.expects_warnings

@@ -20,6 +20,7 @@ from kafkalab.ui.features.flow.controls import PRESS, Press
 from kafkalab.ui.features.flow.replica_steps import why_no_step
 from kafkalab.ui.features.flow.topic_page import TopicPage
 from kafkalab.ui.model.core.attachment import Attachment
+from kafkalab.ui.shell.changes.consent import ConsentDialog
 from kafkalab.ui.shell.services.flow import show_flow
 from tests.support.window.card_places import places_in
 from tests.support.window.flow_samples import click_on, texts_of
@@ -170,6 +171,30 @@ def test_an_attached_cluster_has_controls_only_if_it_is_writable(live: LiveWindo
     editing_buttons = {"Add producer", "Add group", "Your consumer: Poll", "Your consumer: More"}
     expected = set() if is_read_only else editing_buttons
     assert set(buttons_of(page)) == expected
+
+
+def test_each_control_asks_once_before_it_changes_an_attached_cluster(live: LiveWindow) -> None:
+    page = open_topic(live, 1)
+    page.edit.click()
+    live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers)
+    playground = page.view.playground
+
+    def answer(agrees: bool) -> None:
+        (question,) = (dialog for dialog in live.window.findChildren(ConsentDialog) if dialog.isVisible())
+        question.consent_box.setChecked(agrees)
+        (question.submit if agrees else question.reject)()
+        assert not any(dialog.isVisible() for dialog in live.window.findChildren(ConsentDialog))
+
+    page.view.form.send()
+    answer(False)
+    for verb in ("add-producer", "add-group", "poll"):
+        playground.press(Press(verb), QPoint())
+        answer(False)
+    assert not live.context.services.programs.all
+    playground.press(Press("add-partition"), QPoint())
+    answer(True)
+    live.wait(lambda: len(live.context.cluster.topics["orders"].partitions) == 2)
+    assert not live.lab.find_records("orders")
 
 
 def test_zoomed_controls_stay_clickable(live: LiveWindow) -> None:

@@ -19,6 +19,7 @@ from kafkalab.ui.features.writing.import_dialog import ImportDialog
 from kafkalab.ui.features.writing.write_dialog import ResendDialog, WriteDialog
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.shell.changes.consent import ConsentDialog
 from kafkalab.ui.shell.parts.stage import TOPIC
 from kafkalab.ui.shell.services.records import focus_of, show_records
 from kafkalab.ui.widgets.format_chooser import ASK_REGISTRY
@@ -263,6 +264,21 @@ def test_generating_is_stopped_and_continued(live):
 
     live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers, is_read_only=True)
     assert "read-only" in submit(live, dialog)
+
+
+def test_an_attached_cluster_is_written_to_only_after_consent(live):
+    select_new_topic(live, "foreign")
+    live.context.cluster.attachment = Attachment(live.lab.bootstrap_servers)
+    dialog = opened(live, "records.generate", GenerateDialog)
+    click(live, dialog.submit_button)
+    shown(live, ConsentDialog).reject()
+    assert dialog.sending is None and not dialog.is_running
+    click(live, dialog.submit_button)
+    question = shown(live, ConsentDialog)
+    question.consent_box.click()
+    question.submit()
+    assert consume(live, "foreign", 1)
+    live.wait(lambda: not dialog.is_running)
 
 
 @pytest.mark.parametrize(("answer", "leaves"), [("Keep working", False), ("Stop and leave", True)])

@@ -1,4 +1,4 @@
-"""Says how a command can make an attached cluster skip or delete records.
+"""Says which commands change an attached cluster irreversibly, and how.
 
 Only the command is examined. What the app knows about the cluster can be a minute old, so it cannot prove that a change is harmless.
 """
@@ -52,7 +52,11 @@ def _alters(values: _Values) -> str:
     return ""
 
 
-LOSSES: Final[Mapping[str, Callable[[_Values], str]]] = {
+def _moves_replicas(values: _Values) -> str:
+    return tr("A replica that leaves a broker is deleted there. A partition with fewer replicas is lost sooner.")
+
+
+_WARNINGS: Final[Mapping[str, Callable[[_Values], str]]] = {
     "abort_transaction": _aborts,
     "alter_brokers": _alters,
     "alter_topic": _alters,
@@ -61,28 +65,24 @@ LOSSES: Final[Mapping[str, Callable[[_Values], str]]] = {
     "delete_topic": _deletes_records,
     "elect_leaders": _elects,
     "empty_topic": _deletes_records,
+    "move_replicas": _moves_replicas,
+    "reassign": _moves_replicas,
     "reset_offsets": _moves_offsets,
     "set_offsets": _moves_offsets,
 }
-KEEP_RECORDS: Final = frozenset(
-    {
-        "add_acl",
-        "add_partitions",
-        "cancel_moves",
-        "create_topic",
-        "move_replicas",
-        "propose_plan",
-        "reassign",
-        "remove_acl",
-        "remove_members",
-        "throttle_moves",
-    }
-)
-"""Every command that an attached cluster accepts must be listed here or in ``LOSSES``."""
+_REVERSIBLE: Final = frozenset({"create_topic", "propose_plan", "throttle_moves"})
+"""Any other command counts as irreversible, and its description is its warning. An ACL, for example, can lock its own author out."""
 
 
-def loss_of(asked: Call | Several) -> str:
-    """Return a sentence about the records that a change can skip or delete, or an empty string if it keeps them all."""
+def warning_of(asked: Call | Several) -> str:
+    """Return what a change does that cannot be taken back, or an empty string if it is harmless."""
     calls = asked.calls if isinstance(asked, Several) else [asked]
-    losses = (LOSSES[call.name](call.values) for call in calls if call.name in CLIENT_COMMANDS and call.name not in KEEP_RECORDS)
-    return " ".join(dict.fromkeys(filter(None, losses)))
+    return " ".join(dict.fromkeys(filter(None, map(_warning, calls))))
+
+
+def _warning(asked: Call) -> str:
+    if asked.name not in CLIENT_COMMANDS or asked.name in _REVERSIBLE:
+        return ""
+    if asked.name in _WARNINGS:
+        return _WARNINGS[asked.name](asked.values)
+    return tr(asked.command.marks.tip)
