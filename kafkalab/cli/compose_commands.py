@@ -46,6 +46,9 @@ EnvFiles = Annotated[list[Path] | None, typer.Option("--env-file", metavar="FILE
 Profiles = Annotated[list[str] | None, typer.Option("--profile", metavar="NAME", help="Profile to enable. Can be repeated.")]
 ProjectName = Annotated[str | None, typer.Option("--project-name", "-p", metavar="NAME", help="Compose project name.")]
 ProjectDirectory = Annotated[Path | None, typer.Option(metavar="DIR", help="Project directory (default: the first file's directory).")]
+DiscardsData = Annotated[
+    bool, typer.Option("--discard-container-data", help="Replace stopped Kafka containers even if they have data outside volumes.")
+]
 RelayHost = Annotated[
     str | None,
     typer.Option(metavar="IP", help="Address of this machine that the relays connect to (default: loopback, or Docker Engine's bridge)."),
@@ -68,9 +71,7 @@ def up(
     project_name: ProjectName = None,
     project_directory: ProjectDirectory = None,
     headless: Headless = False,
-    discards_data: Annotated[
-        bool, typer.Option("--discard-container-data", help="Replace stopped Kafka containers even if they have data outside volumes.")
-    ] = False,
+    discards_data: DiscardsData = False,
     lacks_tools: Annotated[
         bool, typer.Option("--no-relay-tools", help="Do not build the relay image that has Kafka's tools for docker exec.")
     ] = False,
@@ -123,13 +124,14 @@ def override(
     compose_root: Annotated[Path | None, typer.Option(metavar="DIR", help="Directory in which mounted files may be read.")] = None,
     relay_host: RelayHost = None,
     relay_port: RelayPort = None,
+    discards_data: DiscardsData = False,
 ) -> None:
     """Print the override file that replaces the Kafka services with relays. Use it with kafkalab compose cluster."""
     from kafkalab.cli.compose_run import ComposeCommand
 
     given = {**NOTHING_GIVEN, "env_file": env_files, "compose_service": compose_service, "compose_root": compose_root}
     with ComposeCommand("override", given, files, profiles, project_name, project_directory) as command:
-        typer.echo(command.override(relay_host, relay_port))
+        typer.echo(command.override(relay_host, relay_port, discards_data=discards_data))
 
 
 @compose_commands.command()

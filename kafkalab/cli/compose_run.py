@@ -36,6 +36,7 @@ from kafkalab.lab.containers.docker.project_options import ProjectOptions
 from kafkalab.lab.containers.docker.relay_ports import default_first_port, relay_request
 from kafkalab.lab.containers.docker.sessions import Session, find_session
 from kafkalab.lab.containers.docker.up import UpPlan, named_services
+from kafkalab.lab.containers.docker.volumes import find_replaced_data
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.process_tree import ProcessTree
@@ -95,10 +96,9 @@ class ComposeCommand:
         host = host or find_relay_host()
         cluster = self._read_cluster(relay_request(host, first_port, has_tools=wants_tools), named_services(arguments))
         plan = UpPlan(self._options, self._options.read(), self._relays, host, tuple(arguments), host_address(cluster), wants_tools)
-        if (at_risk := plan.data_at_risk()) and not discards_data:
-            typer.echo("\n".join(at_risk), err=True)
-            if not (sys.stdin.isatty() and typer.confirm("Delete it?", err=True)):
-                raise DockerError("Nothing was changed. To delete that data, add --discard-container-data.")
+        at_risk = plan.data_at_risk()
+        if not discards_data:
+            _confirm_deletion(at_risk)
         return self._run(cluster, plan, is_headless=is_headless)
 
     def forward(self, arguments: Sequence[str]) -> int:
@@ -117,11 +117,14 @@ class ComposeCommand:
                 _wait_for_end(session)
         return status
 
-    def override(self, host: str | None, first_port: int | None) -> str:
+    def override(self, host: str | None, first_port: int | None, *, discards_data: bool) -> str:
         """Return the override file, headed by the commands that use it."""
         project = self._options.read()
         first_port = first_port or default_first_port(project)
         self._read_cluster(relay_request(host or LOOPBACK, first_port))
+        data = find_replaced_data(self._options, project, self._relays)
+        if not discards_data:
+            _confirm_deletion(data.at_risk)
         values = {
             "--compose-service": self._given["compose_service"],
             "--compose-root": self._given["compose_root"],
@@ -133,10 +136,10 @@ class ComposeCommand:
             "Replaces the Kafka services with relays to KafkaLab. Start the cluster, and then the containers:",
             "  " + shell_line("kafkalab", "compose", "cluster", *self._options.arguments(), *own),
             "  " + shell_line("docker", "compose", *self._options.arguments(), "-f", "THIS_FILE", "up"),
-            "Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts.",
+            "Compose recreates the Kafka containers. The relays keep their volumes, but not the files outside them.",
         ]
         comments = [f"# {line}" for text in heading for line in text.splitlines()]
-        return "\n".join([*comments, override_text(project, self._relays, relay_target(host))])
+        return "\n".join([*comments, override_text(project, self._relays, relay_target(host), data.volumes)])
 
     def cluster(self, host: str | None, first_port: int | None, *, is_headless: bool) -> int:
         """Run the cluster for a printed override, and return the exit status."""
@@ -162,6 +165,13 @@ class ComposeCommand:
             return run(cluster, captures=True, command=self._name, containers=plan)
         require_window()
         return open_app(self._name, cluster, headless_command=f"{self._name} --headless", containers=plan)
+
+
+def _confirm_deletion(at_risk: Sequence[str]) -> None:
+    if at_risk:
+        typer.echo("\n".join(at_risk), err=True)
+        if not (sys.stdin.isatty() and typer.confirm("Delete it?", err=True)):
+            raise DockerError("Nothing was changed. To delete that data, add --discard-container-data.")
 
 
 def _wait_for_end(session: Session) -> None:

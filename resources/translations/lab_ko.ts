@@ -1643,16 +1643,12 @@
   <context>
     <name>kafkalab/lab/containers/docker/choices.py</name>
     <message>
-      <source>Data that will be deleted</source>
-      <translation>삭제될 데이터</translation>
-    </message>
-    <message>
-      <source>Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts.</source>
-      <translation>Compose가 Kafka 컨테이너를 다시 만듭니다. 이름 있는 볼륨이나 바인드 마운트에 없는 데이터는 유실됩니다.</translation>
-    </message>
-    <message>
       <source>Copy this command, and run it when the cluster has started</source>
       <translation>이 명령을 복사한 뒤 클러스터가 시작되면 실행하세요</translation>
+    </message>
+    <message>
+      <source>Data that will be deleted</source>
+      <translation>삭제될 데이터</translation>
     </message>
   </context>
   <context>
@@ -1703,6 +1699,9 @@
       <source>These services are already running in Docker: {names}. Stop them first: {command}</source>
       <translation>다음 서비스가 이미 Docker에서 실행 중입니다: {names}. 먼저 중지하세요: {command}</translation>
     </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/containers/docker/volumes.py</name>
     <message>
       <source>The container of {service} keeps its data in {path}, which is not a volume. Replacing it deletes that data.</source>
       <translation>{service} 컨테이너는 볼륨이 아닌 {path}에 데이터를 저장합니다. 컨테이너를 교체하면 이 데이터가 삭제됩니다.</translation>

@@ -17,6 +17,8 @@ from typer.testing import CliRunner
 from kafkalab.cli import commands
 from kafkalab.lab.containers.compose.cluster import read_compose
 from kafkalab.lab.containers.compose.relays import relay_source
+from kafkalab.lab.containers.docker import volumes
+from kafkalab.lab.containers.docker.docker_cli import Container, DockerError
 from kafkalab.lab.containers.docker.override import override_text
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
 from kafkalab.lab.containers.docker.relay_ports import relay_request
@@ -37,7 +39,7 @@ services:
     user: "1001"
     restart: always
     ports: ["9092:9092"]
-    volumes: ["data:/data"]
+    volumes: ["data:/data", /scratch, {type: volume, target: /spool}]
     networks: {back: {aliases: [events]}}
     healthcheck: {disable: true}
     depends_on: [zookeeper]
@@ -64,12 +66,17 @@ services:
 REPLACED = ("kafka.main", "zookeeper", "registry")
 
 
+def no_engine(options: ProjectOptions) -> list[Container]:
+    raise DockerError("not running")
+
+
 @pytest.fixture(autouse=True)
 def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     for name, text in FILES.items():
         (tmp_path / "shop" / name).parent.mkdir(exist_ok=True)
         (tmp_path / "shop" / name).write_text(text, encoding="utf-8")
     monkeypatch.chdir(tmp_path / "shop")
+    monkeypatch.setattr(volumes, "list_containers", no_engine)
     return tmp_path / "shop"
 
 
@@ -116,6 +123,27 @@ def test_only_the_kafka_services_change(config: Config, tmp_path: Path, director
         assert after["services"].pop(name)["image"].startswith("python:")
         del before["services"][name]
     assert after["services"] == before["services"]
+
+
+def held_paths(override: str) -> list[list[str]]:
+    lists = [json.loads(line.partition("!override")[2]) for line in override.splitlines() if line.startswith("    volumes: !override")]
+    return sorted([volume["target"] for volume in held] for held in lists)
+
+
+def test_the_printed_override_holds_the_declared_volumes_without_an_engine() -> None:
+    assert held_paths(printed()) == [["/data", "/datalog"], ["/scratch", "/spool", "/var/lib/kafka/data"]]
+
+
+def test_the_printed_override_holds_a_containers_volumes_and_spares_its_other_data(monkeypatch: pytest.MonkeyPatch) -> None:
+    container = Container("1f", "registry", is_running=False, is_relay=False, volume_paths=("/custom",))
+    monkeypatch.setattr(volumes, "list_containers", lambda _: [container])
+    monkeypatch.setattr(volumes, "data_outside_volumes", lambda _: ["/tmp/logs"])
+    refused = CliRunner().invoke(commands, ["compose", "override"])
+    assert refused.exit_code != 0
+    assert refused.stdout == ""
+    assert "/tmp/logs" in refused.stderr
+    forced = CliRunner().invoke(commands, ["compose", "override", "--discard-container-data"])
+    assert ["/custom"] in held_paths(forced.stdout)
 
 
 @pytest.mark.integration

@@ -12,6 +12,7 @@ from kafkalab.lab.containers.docker.override import override_text, relay_target,
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
 from kafkalab.lab.containers.docker.relay_ports import default_first_port, relay_request
 from kafkalab.lab.containers.docker.up import UpPlan
+from kafkalab.lab.containers.docker.volumes import find_replaced_data
 from kafkalab.lab.options import ClusterOptions
 
 
@@ -32,8 +33,7 @@ def prepare_up(files: list[Path], *, kafka_defaults: bool) -> Prepared:
     cluster = read_compose(options.files, kafka_defaults=kafka_defaults, relay=relay_request(host, None, has_tools=True))
     plan = UpPlan(options, options.read(), cluster.relays, host, bootstrap=host_address(cluster.options))
     at_risk = plan.data_at_risk()
-    first: dict[str, list[str]] = {translatable("Data that will be deleted"): at_risk} if at_risk else {}
-    return Prepared(cluster.options, first | cluster.report.sections(), plan, deletes_data=bool(at_risk))
+    return Prepared(cluster.options, _section_for(at_risk) | cluster.report.sections(), plan, deletes_data=bool(at_risk))
 
 
 def prepare_override(files: list[Path], *, kafka_defaults: bool) -> Prepared:
@@ -43,10 +43,12 @@ def prepare_override(files: list[Path], *, kafka_defaults: bool) -> Prepared:
     warnings: list[str] = []
     host = guess_relay_host(warnings.append)
     cluster = read_compose(options.files, kafka_defaults=kafka_defaults, relay=relay_request(host, default_first_port(project)))
-    path = save_override(options, override_text(project, cluster.relays, relay_target(host)), "manual")
+    data = find_replaced_data(options, project, cluster.relays)
+    path = save_override(options, override_text(project, cluster.relays, relay_target(host), data.volumes), "manual")
     command = shell_line("docker", "compose", *replace(options, files=(*options.files, path)).arguments(), "up")
-    warnings.append(translatable("Compose recreates the Kafka containers. They lose the data that is not in named volumes or bind mounts."))
-    return Prepared(
-        cluster.options,
-        {translatable("Copy this command, and run it when the cluster has started"): [command, *warnings], **cluster.report.sections()},
-    )
+    instructions: dict[str, list[str]] = {translatable("Copy this command, and run it when the cluster has started"): [command, *warnings]}
+    return Prepared(cluster.options, _section_for(data.at_risk) | instructions | cluster.report.sections(), deletes_data=bool(data.at_risk))
+
+
+def _section_for(at_risk: list[str]) -> dict[str, list[str]]:
+    return {translatable("Data that will be deleted"): at_risk} if at_risk else {}

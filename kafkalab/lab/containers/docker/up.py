@@ -10,8 +10,9 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.containers.compose.exec_scripts import UNKNOWN_ADDRESS
 from kafkalab.lab.containers.compose.project import Project
 from kafkalab.lab.containers.compose.relays import Relay
-from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, data_outside_volumes, list_containers
+from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, list_containers
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
+from kafkalab.lab.containers.docker.volumes import describe_data_at_risk
 
 EXIT_UNREACHABLE: Final = 113
 _PROBE: Final = "import socket, sys; sys.excepthook = lambda *error: sys.exit({status}); socket.create_connection(({host!a}, {port}), 10)"
@@ -69,6 +70,4 @@ class UpPlan:
 
         :raises DockerError: if a container to replace is running.
         """
-        text = translatable("The container of {service} keeps its data in {path}, which is not a volume. Replacing it deletes that data.")
-        replaced = self.replaced_containers(list_containers(self.options))
-        return [text.format(service=container.service, path=path) for container in replaced for path in data_outside_volumes(container)]
+        return describe_data_at_risk(self.replaced_containers(list_containers(self.options)))
