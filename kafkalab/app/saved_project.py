@@ -118,8 +118,6 @@ class SavedProject(Autosave[RememberedProject]):
             self._context.jobs.start(lambda _: [host.forward("report_run", report) for report in reports], on_error=lambda error: None)
         if self._start is not None and self._start.names is not None:
             self._context.services.start_project(self._start)
-        if self._start is not None and self._start.warning:
-            self._context.tell(tr_message(self._start.warning), error=True)
 
     def _note_change(self, change: ChangeSet) -> None:
         if self._session.host.may_start:

@@ -36,7 +36,6 @@ def up(
     from kafkalab.lab.project.default_ports import DefaultPorts
     from kafkalab.lab.project.environment import cluster_port, environment_notices
     from kafkalab.lab.project.procfile import ProjectStart, read_procfile
-    from kafkalab.lab.saved.project_cluster import with_free_port
 
     log_to_stderr("kafkalab up: %(message)s")
     if not is_headless:
@@ -53,12 +52,9 @@ def up(
         options = _cluster_options(procfile, {**given, "port": port}, is_fresh=is_fresh)
     except HostError as e:
         fail("up", str(e), EXIT_USAGE)
-    warning = ""
-    if given["port"] is None:
-        options, warning = with_free_port(options)
-    _say(*notices, warning and f"warning: {warning}")
+    _say(*notices)
     if not is_headless:
-        raise typer.Exit(open_app("up", options, headless_command="up --headless", project=start._replace(warning=warning)))
+        raise typer.Exit(open_app("up", options, headless_command="up --headless", project=start))
     with long_lived_imports():
         from kafkalab.cli.up_headless import HeadlessProject
     try:
@@ -69,7 +65,7 @@ def up(
 
 
 def _say(*texts: str) -> None:
-    for text in filter(None, texts):
+    for text in texts:
         typer.echo(f"kafkalab up: {text}", err=True)
 
 

@@ -70,7 +70,6 @@ class ProjectStart(NamedTuple):
     procfile: Procfile
     names: tuple[str, ...] | None = None
     """The services to start after the release command. With None, nothing runs until the user asks for it."""
-    warning: str = ""
     notices: tuple[str, ...] = ()
     """What the user has been told about the services' environment."""
     ports: Mapping[int, int] = MappingProxyType({})

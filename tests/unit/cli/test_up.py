@@ -14,8 +14,6 @@ import pytest
 
 from kafkalab.lab.data_dir.output_files import FOLDER_NAME
 from kafkalab.lab.data_dir.output_search import search_output
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.saved.project_cluster import with_free_port
 from kafkalab.runner.stop_request import request_stop
 from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for
@@ -51,6 +49,7 @@ class Project:
     def __init__(self, root):
         self.directory = root / "my shop"
         self.directory.mkdir()
+        self.options = SMALL
         path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
         self._environment = {**os.environ, "TEST_DATA_HOME": str(root / "data"), "PATH": path}
 
@@ -58,7 +57,7 @@ class Project:
         (self.directory / name).write_text(text, encoding="utf-8")
 
     def start(self, *arguments, stdout=subprocess.PIPE, **variables):
-        command = [sys.executable, "-c", MAIN, "up", "--headless", *SMALL, *arguments]
+        command = [sys.executable, "-c", MAIN, "up", "--headless", *self.options, *arguments]
         streams = {"stdin": subprocess.DEVNULL, "stdout": stdout, "stderr": subprocess.PIPE}
         return psutil.Popen(command, cwd=self.directory, env=self._environment | variables, text=True, **streams)
 
@@ -100,12 +99,16 @@ def test_an_invalid_file_starts_nothing(project):
     assert [path.name for path in project.directory.parent.rglob("*")] == ["my shop", "Procfile"]
 
 
-def test_a_taken_port_is_left_with_a_warning():
+def test_no_service_starts_while_another_program_has_the_port(project):
+    project.options = ()
+    project.write("Procfile", "web: echo > started\n")
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
-        options, warning = with_free_port(ClusterOptions(brokers=1, port=port))
-    assert options.port != port
-    assert f"Port {port} is in use" in warning
+        project.write(".env", f"KAFKALAB_PORT={port}\n")
+        result = project.up()
+    assert result.returncode == 125
+    assert str(port) in result.stderr
+    assert not (project.directory / "started").exists()
 
 
 def test_services_get_their_environment(project):
