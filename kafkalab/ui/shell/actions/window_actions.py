@@ -1,5 +1,6 @@
 """The Edit and View menu actions: undo, copy, preferences and theme."""
 
+import sys
 from functools import partial
 
 from PySide6.QtCore import Qt
@@ -72,8 +73,17 @@ def add_window_actions(context: WindowContext) -> None:
             why_not=lambda: "" if context.bootstrap else tr("The bootstrap address is not known yet."),
         ),
     )
+    if sys.platform == "darwin":
+        _add_macos_actions(context)
     _add_undo_actions(context)
     _add_appearance_actions(context)
+
+
+def _add_macos_actions(context: WindowContext) -> None:
+    """Other systems' window managers have their own keys for these. Qt shows Ctrl as ⌘."""
+    add, window = context.registry.add, context.window
+    add(Action("window.close", tr("Close window"), window.close, menu="File", order=89, shortcut="Ctrl+W"))
+    add(Action("window.minimize", tr("Minimize"), window.showMinimized, menu="View", order=62, shortcut="Ctrl+M"))
 
 
 def _add_undo_actions(context: WindowContext) -> None:
