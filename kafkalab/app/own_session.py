@@ -94,6 +94,7 @@ class DesktopApp(Session):
         return switch
 
     def _begin(self) -> None:
+        self.window.top_bar.set_creating_topics(bool(self.host.options.topics))
         self.gateway.start_cluster()
         self._listen_for_second_instance()
 
@@ -150,6 +151,7 @@ class DesktopApp(Session):
     def _cluster_started(self, result: CommandResult) -> None:
         if self._closing is not None:
             return
+        self.window.top_bar.set_creating_topics(False)
         failure = result.failure
         if failure is None:
             self._opened()

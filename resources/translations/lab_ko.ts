@@ -284,10 +284,6 @@
       <translation>{topic} 토픽 생성</translation>
     </message>
     <message>
-      <source>Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.</source>
-      <translation>{topic} 토픽은 생성되었지만 {seconds:g}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
-    </message>
-    <message>
       <source>Create topic {name}</source>
       <translation>{name} 토픽 생성</translation>
     </message>
@@ -298,6 +294,10 @@
     <message>
       <source>Leave a field empty to use the broker default.</source>
       <translation>비워 둔 항목에는 브로커의 기본값을 사용합니다.</translation>
+    </message>
+    <message>
+      <source>Topic {topic!r} was created, but some of its partitions had no leader after {seconds:g} s.</source>
+      <translation>{topic} 토픽은 생성되었지만 {seconds:g}초가 지나도 리더가 없는 파티션이 있습니다.</translation>
     </message>
     <message>
       <source>Changing topic {topic!r}</source>
@@ -2316,6 +2316,10 @@
       <translation>클러스터가 이미 시작되었습니다.</translation>
     </message>
     <message>
+      <source>Creating topics</source>
+      <translation>토픽 생성</translation>
+    </message>
+    <message>
       <source>The cluster has not been started.</source>
       <translation>클러스터가 시작되지 않았습니다.</translation>
     </message>
@@ -3314,13 +3318,6 @@
     <message>
       <source>TLS, users and ACLs. Certificates and passwords are generated for you.</source>
       <translation>TLS, 사용자, ACL을 사용합니다. 인증서와 비밀번호는 자동으로 생성됩니다.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/lab/saved/project_cluster.py</name>
-    <message>
-      <source>Port {busy} is in use, so this cluster is on port {free}. A program that has port {port} in its code or its configuration does not reach this cluster, and may silently use another one.</source>
-      <translation>{busy} 포트가 사용 중이어서 이 클러스터는 {free} 포트를 사용합니다. 코드나 설정에 {port} 포트가 적힌 프로그램은 이 클러스터에 연결되지 않으며, 알리지 않고 다른 클러스터를 사용할 수 있습니다.</translation>
     </message>
   </context>
   <context>

@@ -5449,6 +5449,14 @@
       <translation>부트스트랩 주소를 아직 알 수 없습니다.</translation>
     </message>
     <message>
+      <source>Close window</source>
+      <translation>창 닫기</translation>
+    </message>
+    <message>
+      <source>Minimize</source>
+      <translation>최소화</translation>
+    </message>
+    <message>
       <source>The previous change is still in progress.</source>
       <translation>이전 변경이 아직 진행 중입니다.</translation>
     </message>
@@ -6354,6 +6362,10 @@
     <message>
       <source>Command palette</source>
       <translation>명령 팔레트</translation>
+    </message>
+    <message>
+      <source>Starting · creating topics</source>
+      <translation>시작 중 · 토픽 생성 중</translation>
     </message>
   </context>
   <context>

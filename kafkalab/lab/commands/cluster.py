@@ -180,7 +180,10 @@ class ClientCommands(WireCommands, AclCommands):
         settings = {key: setting_text(value) for key, value in (config or {}).items()}
         with self._admin.task(translatable("Creating topic {topic!r}").format(topic=name), timeout) as client:
             create_topic(client, name, partitions, replication_factor, settings)
+        self._wait_until_led(name, timeout)
+        return self._describe_topic(name)
 
+    def _wait_until_led(self, name: str, timeout: float) -> None:
         def led(levels: Mapping[LevelKey, Level]) -> bool:
             topic = LevelView(levels).get(TopicKey(name))
             return topic is not None and all(_has_leader(levels, name, number) for number in range(topic.partitions))
@@ -191,7 +194,6 @@ class ClientCommands(WireCommands, AclCommands):
                     topic=name, seconds=timeout
                 )
             )
-        return self._describe_topic(name)
 
     @command("Change configs for topic {name}", title="Change topic configs", tip="Takes effect without a restart.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:

@@ -37,6 +37,7 @@ from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.lab import overrides_file
 from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.command import BY_YOU
+from kafkalab.lab.commands.cluster import COMMAND_TIMEOUT_S
 from kafkalab.lab.data_dir.absent_brokers import find_absent_brokers
 from kafkalab.lab.data_dir.kafka_folder import keeping_records
 from kafkalab.lab.errors import ClusterStartError, HostError
@@ -44,6 +45,7 @@ from kafkalab.lab.interface import ClusterInterface
 from kafkalab.lab.local import HOST_LOGGER
 from kafkalab.lab.local.directories import ClusterDirectories
 from kafkalab.lab.local.gauge_waits import GaugeWaits
+from kafkalab.lab.local.initial_topics import create_together
 from kafkalab.lab.local.internal_topics import request_internal_topics
 from kafkalab.lab.local.launch import launch_nodes
 from kafkalab.lab.local.readiness import wait_until_healthy, wait_until_listening, write_test_record
@@ -245,13 +247,21 @@ class BaseCluster(RecordedCommands, ClusterInterface):
         self._users_to_make, self._access_to_make = {}, AccessSetup()
         if self._options.fast:
             self._create_internal_topics(deadline)
-        create_missing(self, self._topics_to_make)
-        self._topics_to_make = ()
+        if self._topics_to_make:
+            self._create_initial_topics()
         self._restore_temporary_configs(deadline)
         changed = set(self._settings).union(*(node.config for node in self._options.nodes))
         ready_at = write_test_record(self._admin, self._supervisor, changed, deadline)
         self._note_ready(deadline)
         return ready_at
+
+    def _create_initial_topics(self) -> None:
+        with self._admin.session(translatable("Creating topics"), COMMAND_TIMEOUT_S) as client:
+            created = create_together(client, self._topics_to_make)
+        for name in created:
+            self._wait_until_led(name, COMMAND_TIMEOUT_S)
+        create_missing(self, [topic for topic in self._topics_to_make if topic.name not in created])
+        self._topics_to_make = ()
 
     def _create_internal_topics(self, deadline: float) -> None:
         topics = request_internal_topics(self._supervisor, deadline, has_share_groups=not self.zookeeper_ids)

@@ -1,6 +1,7 @@
 """Tests for the limits on menus and tabs, for finding commands in everyday words, and for dismissing banners."""
 
 from collections.abc import Iterator
+from types import SimpleNamespace
 
 import pytest
 from PySide6.QtCore import Qt
@@ -11,6 +12,8 @@ from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.itemmodels.everyday_words import PHRASES
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.core.states import HealthLevel
+from kafkalab.ui.model.diagnoses.health import Health
 from kafkalab.ui.shell.frame.dismissals import Dismissals
 from kafkalab.ui.shell.parts.page_head import Diagnosis
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPICS
@@ -37,7 +40,37 @@ def entries(menu: QMenu) -> Iterator[QAction]:
 
 def test_the_menu_bar_has_at_most_60_entries(window: MainWindow) -> None:
     listed = [entry.text() for menu in window.menus.by_title.values() for entry in entries(menu)]
+    if "Minimize" in listed:
+        # macOS has these two in the application's own menu.
+        listed = [text for text in listed if text not in ("Quit", "Preferences…")]
     assert len(listed) + len(APP_ACTIONS) <= 60, listed
+
+
+def test_macos_has_keys_that_minimize_and_close_the_window(make_window, qtbot, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.shell.actions.window_actions.sys", SimpleNamespace(platform="darwin"))
+    window = make_window()
+    test_the_menu_bar_has_at_most_60_entries(window)
+    closings = []
+    window.closeEvent = closings.append
+    with qtbot.waitActive(window):
+        window.activateWindow()
+    qtbot.keyClick(window, Qt.Key.Key_M, Qt.KeyboardModifier.ControlModifier)
+    assert window.isMinimized()
+    with qtbot.waitActive(window):
+        window.showNormal()
+        window.activateWindow()
+    qtbot.keyClick(window, Qt.Key.Key_W, Qt.KeyboardModifier.ControlModifier)
+    assert closings
+
+
+def test_the_top_bar_is_not_healthy_while_the_first_topics_are_created(window: MainWindow) -> None:
+    window.cluster.health = Health(HealthLevel.HEALTHY, "Healthy")
+    window.top_bar.refresh()
+    healthy = window.top_bar.pill.accessibleName()
+    window.top_bar.set_creating_topics(True)
+    assert "creating topics" in window.top_bar.pill.accessibleName()
+    window.top_bar.set_creating_topics(False)
+    assert window.top_bar.pill.accessibleName() == healthy
 
 
 def test_the_diagrams_zoom_by_keyboard_without_a_menu_entry(window: MainWindow, qtbot) -> None:

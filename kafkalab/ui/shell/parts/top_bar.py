@@ -10,8 +10,9 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.connecting import OPEN_TIP
 from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.core.states import HEALTH_SIGNS, HealthLevel
 from kafkalab.ui.model.ranking.earlier import earlier_words
-from kafkalab.ui.model.ranking.entry import FINDINGS
+from kafkalab.ui.model.ranking.entry import FINDINGS, RankSign
 from kafkalab.ui.model.ranking.health import ShownHealth, shown_health
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from kafkalab.ui.theme.eliding import fit_sentence
@@ -126,6 +127,7 @@ class TopBar(QWidget):
         self._cluster, self._has_cluster = cluster, has_cluster
         self._findings = findings
         self._pinned_health: ShownHealth | None = None
+        self._is_creating_topics = False
         set_background(self, "topbar")
         self.setFixedHeight(HEIGHT)
         self.pill = HealthPill()
@@ -218,7 +220,15 @@ class TopBar(QWidget):
         self._pinned_health = health
         self.refresh()
 
+    def set_creating_topics(self, is_creating: bool) -> None:
+        """Say that the cluster is still starting, although its nodes are healthy."""
+        self._is_creating_topics = is_creating
+        self.refresh()
+
     def _health(self) -> ShownHealth:
+        if self._is_creating_topics and self._cluster.health.level is HealthLevel.HEALTHY:
+            sign = HEALTH_SIGNS[HealthLevel.STARTING]
+            return ShownHealth(RankSign(sign.glyph, sign.tone), tr("Starting · creating topics"), Link.cluster())
         return self._pinned_health or shown_health(self._cluster, self._findings)
 
     def refresh(self) -> None:
