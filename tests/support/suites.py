@@ -13,6 +13,7 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Generator
+from functools import cache
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -39,6 +40,8 @@ THOROUGH_TIMEOUT_S_MIN: Final = 1_200
 """A timeout only ends a test that hangs. Some thorough tests compute for minutes, and six workers may share two cores."""
 _TESTS: Final = Path(__file__).parents[1]
 _WITHOUT_INTEGRATION: Final = re.compile(r"(not \w+ and )*not integration")
+_ONLY_INTEGRATION: Final = re.compile(r"(not \w+ and )*integration( and not \w+)*")
+_INTEGRATION_WORDS: Final = re.compile(rb"integration|real_timeouts|exhaustive|hypothesis")
 _INTEGRATION_MODULE: Final = re.compile(rb"^pytestmark = \[?pytest\.mark\.integration\b", re.MULTILINE)
 _ATTEMPTS: Final = pytest.StashKey[list[str]]()
 """The descriptions of the running test's operations. Present only during the setup and call of a test without a suite marker."""
@@ -109,7 +112,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     is_test_module = collection_path.name.startswith("test_") and collection_path.suffix == ".py"
     if is_test_module and _WITHOUT_INTEGRATION.fullmatch(config.option.markexpr):
         return True if _INTEGRATION_MODULE.search(collection_path.read_bytes()) else None
+    if is_test_module and _ONLY_INTEGRATION.fullmatch(config.option.markexpr):
+        return None if _may_have_integration_tests(collection_path) else True
     return None
+
+
+@cache
+def _may_have_integration_tests(module: Path) -> bool:
+    is_in_suite = module.as_posix().removeprefix(f"{_TESTS.as_posix()}/").startswith(tuple(SUITE_OF_DIRECTORY))
+    return is_in_suite or _INTEGRATION_WORDS.search(module.read_bytes()) is not None
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -125,6 +136,9 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
         if item.get_closest_marker("thorough"):
             _extend_timeout(item)
     _sample_exhaustive_tests(items)
+    for item in items:
+        if item.get_closest_marker("integration") and not _may_have_integration_tests(item.path):
+            raise pytest.UsageError(f"make integration would not collect {item.nodeid}. Write @pytest.mark.integration in its file.")
 
 
 def _sample_exhaustive_tests(items: list[pytest.Function]) -> None:

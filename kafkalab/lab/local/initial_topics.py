@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import batched
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
@@ -11,6 +11,9 @@ from kafkalab.client.topics import creation_request
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.arguments import setting_text
 from kafkalab.lab.new_topics import NewTopic
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import CreateTopicsRequest
 
 TOPICS_PER_REQUEST: Final = 50
 """Few enough for the brokers to keep up their heartbeats while they create the files."""
@@ -20,7 +23,7 @@ def create_together(client: KafkaClient, topics: Sequence[NewTopic]) -> set[str]
     """Return the names of the topics that were created. The caller creates the others one by one, which retries or explains a failure."""
     created: set[str] = set()
     for group in batched(topics, TOPICS_PER_REQUEST, strict=False):
-        requested = []
+        requested: list[CreateTopicsRequest.Topic.Body] = []
         for topic in group:
             configs = {key: setting_text(value) for key, value in (topic.config or {}).items()}
             requested += creation_request(client, topic.name, topic.partitions, topic.replication_factor, configs)["topics"]
