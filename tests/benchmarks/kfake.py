@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-MODULES = ("github.com/twmb/franz-go/pkg/kfake@v0.0.0-20260918054303-01f206a7e32c", "github.com/twmb/franz-go@v1.22.0")
+MODULES = ("github.com/twmb/franz-go/pkg/kfake@v0.0.0-20260918054303-01f206a7e32c", "github.com/twmb/franz-go@v1.22.6")
 """kfake needs a newer franz-go than its go.mod names."""
 SOURCE = Path(__file__).with_name("kfake_server.go")
 

@@ -37,7 +37,7 @@ from tests.support.apache.connect_jars import provide_jars
 from tests.support.apache.maven import resolve
 from tests.support.waiting import wait_for
 
-DEBEZIUM = "io.debezium:debezium-connector-postgres:3.3.1.Final"
+DEBEZIUM = "io.debezium:debezium-connector-postgres:3.8.0.Final"
 FAULTS = ("worker", "coordinator", "config leader", "data leader", "database")
 WAIT_S = 300
 WRITE_INTERVAL_S = LOOK_INTERVAL_S = 0.5

@@ -3,6 +3,7 @@
   <groupId>kafkalab</groupId>
   <artifactId>apache-kafka-beside-kafkalab</artifactId>
   <version>1</version>
+  <!-- The other libraries must fit those that Kafka's jars were compiled against, so they are not the newest. -->
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version></dependency>
