@@ -3,12 +3,12 @@
 import secrets
 import time
 from collections.abc import Callable, Mapping
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from kafkalab.client.errors import AuthenticationFailed
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
 from kafkalab.engine.security.failures import HandshakeError
@@ -17,13 +17,29 @@ from kafkalab.engine.security.mechanism import MECHANISMS, OAUTHBEARER, SaslClie
 from kafkalab.engine.security.sasl_client import sasl_client
 
 _MECHANISM: Final = "sasl.mechanism"
+_HANDLERS: Final = ("sasl.login.callback.handler.class", "sasl.client.callback.handler.class")
+_KAFKAS_CLASSES: Final = "org.apache.kafka.common.security."
+"""The package of the handlers that come with Kafka. This client does their work itself."""
+_UNSUPPORTED_HANDLER: Final = translatable(
+    "KafkaLab cannot run Java classes, so the callback handler {name} in {setting} is not supported."
+)
 _REFUSED: Final = translatable("Authentication with {address} failed: {reason}")
+
+
+class _Handler(NamedTuple):
+    setting: str
+    class_name: str
+
+
+def _custom_handler(properties: Mapping[str, str]) -> _Handler | None:
+    handlers = (_Handler(setting, properties.get(setting, "").strip()) for setting in _HANDLERS)
+    return next((handler for handler in handlers if handler.class_name and not handler.class_name.startswith(_KAFKAS_CLASSES)), None)
 
 
 class SaslLogin:
     """A SASL mechanism and its credentials.
 
-    :raises ConfigError: if the config is incomplete.
+    :raises ConfigError: if the config is incomplete, or needs a Java class.
     """
 
     def __init__(self, properties: Mapping[str, str]) -> None:
@@ -33,13 +49,28 @@ class SaslLogin:
         self._options = {name: properties.get(f"sasl.{name}", "") for name in ("username", "password")}
         if properties.get(JAAS_CONFIG):
             self._options = dict(parse_jaas(properties[JAAS_CONFIG]).options)
+        self._handler = _custom_handler(properties)
         self._tokens = None
         if self._mechanism == OAUTHBEARER and properties.get("sasl.oauthbearer.token.endpoint.url", "").strip():
             from kafkalab.client.tokens import TokenSource
 
             self._tokens = TokenSource(properties, self._options)
         else:
-            self._client()  # Create a SASL client just to validate the options.
+            self._validate()
+
+    def _validate(self) -> None:
+        try:
+            self._client()
+        except ConfigError:
+            if self._handler is None or self._mechanism not in MECHANISMS:
+                raise
+            # The credentials are missing because the handler would provide them.
+            raise ConfigError(*self._handler, self._handler_problem()) from None
+
+    def _handler_problem(self) -> str:
+        if self._handler is None:
+            return ""
+        return _UNSUPPORTED_HANDLER.format(setting=self._handler.setting, name=self._handler.class_name)
 
     def _client(self) -> SaslClient:
         token = None if self._tokens is None else self._tokens.token()
@@ -63,7 +94,7 @@ class SaslLogin:
             response = call(ApiKey.SASL_AUTHENTICATE, {"auth_bytes": message})
             if response.error_code:
                 reason = response.error_message or Errors.of(response.error_code).name
-                raise AuthenticationFailed(_REFUSED.format(address=address, reason=reason))
+                raise AuthenticationFailed(joined((_REFUSED.format(address=address, reason=reason), self._handler_problem()), " "))
             try:
                 message = client.step(bytes(response.auth_bytes))
             except HandshakeError as e:

@@ -22,6 +22,8 @@ NEEDS_AUTHORITY: Final = (
     "librdkafka, which does not. Add the CA certificate to the trust store."
 )
 _PROTOCOL: Final = "security.protocol"
+_SYSTEM_CERTIFICATES: Final = "probe"
+"""The ``ssl.ca.location`` with which librdkafka looks for the system's CA certificates."""
 _LIBRDKAFKA_FILES: Final = {
     "ssl.ca.location": ("ssl.truststore.type", "ssl.truststore.certificates"),
     "ssl.certificate.location": ("ssl.keystore.type", "ssl.keystore.certificate.chain"),
@@ -115,6 +117,8 @@ class ClientSecurity:
                 if not (roots := as_roots(trusted)):
                     raise ConfigError("ssl.truststore.location", None, " ".join([NEEDS_AUTHORITY, *self.trust_warnings()]))
                 settings["ssl.ca.pem"] = to_pem(roots)
+            elif self._properties.get("ssl.ca.location") == _SYSTEM_CERTIFICATES:
+                settings["ssl.ca.location"] = _SYSTEM_CERTIFICATES
             if (entry := read_key(stores)) is not None:
                 settings |= {"ssl.key.pem": entry.key_pem(), "ssl.certificate.pem": to_pem(entry.chain)}
                 if entry.weakness:
@@ -135,6 +139,8 @@ class ClientSecurity:
         from kafkalab.engine.tls.stores import read_file
 
         settings = dict(self._properties)
+        if settings.get("ssl.ca.location") == _SYSTEM_CERTIFICATES:
+            del settings["ssl.ca.location"]
         for name, (kind, content) in _LIBRDKAFKA_FILES.items():
             if settings.get(name):
                 settings |= {kind: "PEM", content: read_file(name, settings[name]).decode("latin-1")}

@@ -26,6 +26,7 @@ AUTHORITY = Authority.create("test")
 TLS = {"security.protocol": "SSL", **AUTHORITY.trust_settings()}
 OAUTH = {"security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "OAUTHBEARER"}
 UNSECURED = f"{module_of('OAUTHBEARER')} required unsecuredLoginStringClaim_sub=alice;"
+EXPIRED = UNSECURED.replace(";", " unsecuredLoginLifetimeSeconds=-60;")
 
 
 @pytest.fixture(scope="module")
@@ -56,6 +57,7 @@ def token() -> str:
         ("SSL", TLS, "does not match the host"),
         ("PLAINTEXT", TLS, "does not use TLS"),
         ("PLAINTEXT", {**OAUTH, "sasl.jaas.config": UNSECURED}, "not use SASL"),
+        ("SASL_PLAINTEXT", {**OAUTH, "sasl.jaas.config": EXPIRED, "sasl.login.callback.handler.class": "acme.Login"}, "acme.Login"),
     ],
 )
 def test_a_failure_is_explained(lab: Lab, listener: str, settings: dict[str, str], message: str) -> None:
