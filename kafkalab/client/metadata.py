@@ -61,21 +61,22 @@ def read_metadata(response: MetadataResponse) -> ClusterMetadata:
     brokers = {broker.node_id: BrokerMetadata(broker.node_id, (broker.host, broker.port), broker.rack) for broker in response.brokers}
     topics = {}
     for topic in response.topics:
-        partitions = sorted(
-            PartitionMetadata(
-                partition.partition_index,
-                partition.leader_id,
-                partition.leader_epoch,
-                partition.replica_nodes,
-                partition.isr_nodes,
-                partition.offline_replicas,
-            )
-            for partition in topic.partitions
-        )
+        partitions = sorted(map(_read_partition, topic.partitions))
         # The name can be null only if the topic was requested by id.
         name = topic.name or ""
         topics[name] = TopicMetadata(name, topic.topic_id, topic.is_internal, tuple(partitions), Errors.of(topic.error_code))
     return ClusterMetadata(response.cluster_id, response.controller_id, brokers, topics)
+
+
+def _read_partition(partition: MetadataResponse.Partition) -> PartitionMetadata:
+    replicas = partition.replica_nodes
+    isr = partition.isr_nodes
+    if partition.leader_id >= 0 and not replicas:
+        # Azure Event Hubs names only the leader, which is a replica by definition.
+        replicas = (partition.leader_id,)
+        isr = replicas
+    leader = partition.leader_id
+    return PartitionMetadata(partition.partition_index, leader, partition.leader_epoch, replicas, isr, partition.offline_replicas)
 
 
 def parse_bootstrap_servers(text: str) -> list[Address]:
