@@ -13,11 +13,10 @@ from kafkalab.client.errors import BrokerError
 from kafkalab.client.offsets import LATEST, list_offsets
 from kafkalab.connect.replay import ConnectReplay, Store, store_of
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.records.reading.batches import Chunk
-from kafkalab.records.reading.logs import FetchedLogs, OutOfRange, PartitionUnavailable
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.reading.cursor import Cursor
+from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, FetchedLogs, PartitionUnavailable
+from kafkalab.records.record import ListedRecord
 
-FETCH_BYTES: Final = 512 << 10
 SAMPLE_BYTES: Final = 64 << 10
 READ_BYTES_MAX: Final = 4 << 20
 """The maximum number of bytes read from a topic at a time, so that a large offsets topic does not delay status updates."""
@@ -32,30 +31,24 @@ class TopicTail:
         self.topic = topic
         self._client = client
         self._logs = FetchedLogs(client, topic)
-        self._positions: dict[int, int] = {}
+        self._cursors: dict[int, Cursor] = {}
 
     def new_records(self, bytes_max: int = READ_BYTES_MAX) -> Iterator[ListedRecord]:
-        """Yield the records committed since the last call. A leaderless partition is skipped until a later call."""
+        """Yield the records committed since the last call.
+
+        :raises PartitionUnavailable: if a partition cannot be read. One without a leader does not hold up the others.
+        """
         partitions = [TopicPartition(self.topic, state.partition) for state in self._client.topic(self.topic, fresh=True).partitions]
         ends = list_offsets(self._client, dict.fromkeys(partitions, LATEST), read_committed=True, partial=True)
         for (_, partition), end in sorted(ends.items()):
-            if self._positions.get(partition, 0) > end.offset:
-                # The log was truncated, for example by an unclean election, so continue from its new end.
-                self._positions[partition] = end.offset
-            while (position := self._positions.get(partition, 0)) < end.offset and bytes_max > 0:
-                try:
-                    fetched = self._logs.fetch(partition, position, min(FETCH_BYTES, bytes_max))
-                except OutOfRange as moved:
-                    self._positions[partition] = max(moved.start_offset, position + 1)
-                    continue
-                chunk = Chunk(self.topic, partition, fetched, end.offset, None)
-                yield from (
-                    record
-                    for record in chunk.records(backwards=False)
-                    if record.offset >= position and record.standing <= Standing.COMMITTED
-                )
-                self._positions[partition] = max(chunk.next_offset, position + 1)
-                bytes_max -= max(chunk.size_bytes, 1)
+            cursor = self._cursors.setdefault(partition, Cursor(partition))
+            # After a truncation, for example by an unclean election, continue from the log's new end.
+            cursor.offset = min(cursor.offset, end.offset)
+            if bytes_max > 0:
+                yield from cursor.records(self._logs, end.offset, bytes_max)
+                bytes_max -= cursor.read_bytes
+        if unlisted := set(partitions) - ends.keys():
+            raise PartitionUnavailable(INCOMPLETE.format(partition=min(unlisted), reason=NO_LEADER))
 
 
 class TopicFinder:

@@ -29,8 +29,8 @@ from kafkalab.engine.record.batch import (
     validate,
 )
 from kafkalab.engine.record.compression import compress
-from kafkalab.records.reading.batches import Chunk
-from kafkalab.records.reading.logs import Logs, OutOfRange, PartitionUnavailable
+from kafkalab.records.reading.batches import Chunk, why_unreadable
+from kafkalab.records.reading.logs import Logs, NotReturned, OutOfRange, PartitionUnavailable
 from kafkalab.records.record import Standing
 
 FETCH_BYTES: Final = 4 << 20
@@ -93,7 +93,7 @@ class ReadBatch:
             try:
                 found = _split(bytes(records_payload(self.data, 0, self.header)), self.header)
             except (ApiError, IndexError) as error:
-                raise PartitionUnavailable.damaged(self.header.base_offset) from error
+                raise PartitionUnavailable(why_unreadable(self.header, error)) from error
             self._records = found.part(bisect_left(found.offsets, self.wanted.start), bisect_left(found.offsets, self.wanted.stop))
         return self._records
 
@@ -142,7 +142,12 @@ def fetch_batches(logs: Logs, partition: int, wanted: range, size_bytes: int = F
 
     :raises OutOfRange: if the first requested offset has been deleted.
     """
-    fetched = logs.fetch(partition, wanted.start, size_bytes)
+    try:
+        fetched = logs.fetch(partition, wanted.start, size_bytes)
+    except NotReturned:
+        raise NotReturned.of(wanted) from None
+    if not fetched.data:
+        return iter(()), wanted.stop
     chunk, data = Chunk(logs.topic, partition, fetched, wanted.stop, None), memoryview(fetched.data)
     if chunk.next_offset <= wanted.start:
         raise PartitionUnavailable.damaged(wanted.start)
@@ -153,7 +158,7 @@ def fetch_batches(logs: Logs, partition: int, wanted: range, size_bytes: int = F
             try:
                 validate(data, position, header)
             except ApiError as error:
-                raise PartitionUnavailable.damaged(header.base_offset) from error
+                raise PartitionUnavailable(why_unreadable(header, error)) from error
             yield ReadBatch(header, data[position : position + header.size_bytes], wanted, standing)
 
     return batches(), min(chunk.next_offset, wanted.stop)

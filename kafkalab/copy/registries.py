@@ -49,10 +49,11 @@ class CopyRegistry:
         if self._get("/subjects?limit=1", list[str]) is None:
             raise self._unexpected("/subjects")
 
-    def subjects(self) -> set[str]:
-        """Return the subjects that are not deleted. A registry may return them in pages, or ignore the offset."""
+    def subjects(self, prefix: str = "") -> set[str]:
+        """List the subjects that are not deleted. A registry may return them in pages, ignore the offset or the prefix, or cut the list."""
+        query = f"subjectPrefix={_quoted(prefix)}&" if prefix else ""
         found: set[str] = set()
-        while more := set(self._get(f"/subjects?offset={len(found)}", list[str]) or ()) - found:
+        while more := set(self._get(f"/subjects?{query}offset={len(found)}", list[str]) or ()) - found:
             found |= more
         return found
 

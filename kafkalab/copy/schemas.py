@@ -18,11 +18,12 @@ from kafkalab.copy.client import CopyClient
 from kafkalab.copy.plan import CopyPlan, CopyProgress
 from kafkalab.copy.registries import IMPORT, NO_IMPORT_MODE, CopyRegistry, import_mode_warning
 from kafkalab.copy.sides import SOURCE, TARGET, CopyError, at
-from kafkalab.copy.subjects import left_behind, subjects_of
+from kafkalab.copy.subjects import LIST_IS_CUT, find_subjects, left_behind, subjects_of
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import Record, records_of
+from kafkalab.records.reading.batches import why_unreadable
 from kafkalab.records.reading.logs import FetchedLogs, OutOfRange, PartitionUnavailable
 from kafkalab.registry.entries import NUMBER_MAX, Content, Version
 from kafkalab.registry.schemas import InvalidSchema, parse_schema
@@ -104,7 +105,7 @@ def _records(batches: Iterable[ReadBatch]) -> Iterator[Record]:
         try:
             yield from (record for record in records_of(batch.data, 0, batch.header) if record.offset in batch.wanted)
         except ApiError as error:
-            raise PartitionUnavailable.damaged(batch.header.base_offset) from error
+            raise PartitionUnavailable(why_unreadable(batch.header, error)) from error
 
 
 def _warn_missing_registry(plan: CopyPlan, client: CopyClient, ranges: Ranges) -> None:
@@ -123,7 +124,8 @@ def _warn_missing_registry(plan: CopyPlan, client: CopyClient, ranges: Ranges) -
         try:
             source = CopyRegistry(SOURCE, plan.source.registry, client.is_cancelled)
             source.check()
-            if subjects := subjects_of({topic.name for topic in plan.topics}, source.subjects()):
+            names = {topic.name for topic in plan.topics}
+            if subjects := subjects_of(names, find_subjects(source, names).names):
                 plan.leave_out(left_behind(subjects, advice))
         except CopyError as error:
             plan.notes.append(_NOT_CHECKED.format(reason=error))
@@ -237,8 +239,12 @@ class _SchemaPlanner:
         needed = self._with_references(self._needed)
         if problems := self._conflicts(needed):
             return problems
-        subjects = self._source.subjects()
-        own_subjects = subjects_of({topic.name for topic in self._plan.topics}, subjects)
+        topics = {topic.name for topic in self._plan.topics}
+        found = find_subjects(self._source, topics)
+        if not found.is_complete:
+            self._plan.notes.append(LIST_IS_CUT)
+        subjects = found.names | {version.subject for version in needed}
+        own_subjects = subjects_of(topics, subjects)
         wanted = [version for subject in own_subjects for version in self._importable_versions(subject)]
         versions = {_key(version): version for version in (*wanted, *needed)}
         self._plan.schemas = [version for version in versions.values() if not self._is_on_target(version)]

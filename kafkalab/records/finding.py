@@ -122,6 +122,8 @@ class MatchReader:
         self._filter = CautiousFilter(node, self.decoder, self._now_ms) if where.strip() else None
         self._wanted = None if self._filter is None else self._filter.filter
         self._positions: dict[int, int] = {}
+        self._unreadable: dict[int, str] = {}
+        """Why :meth:`new_matches` has passed over a batch, for each such partition."""
         self._topic_id: object = None
 
     def first_matches(self, count: int) -> Matches:
@@ -150,7 +152,9 @@ class MatchReader:
         self.logs = FetchedLogs(self._client, topic)
         ranges = self.logs.ranges(None)
         if (topic_id := self._client.topic(topic).topic_id) != self._topic_id:
-            self._topic_id, self._positions = topic_id, {}
+            self._topic_id = topic_id
+            self._positions = {}
+            self._unreadable = {}
         led = {partition: offsets for partition, offsets in ranges.items() if offsets is not None}
         ends = list_offsets(self._client, {TopicPartition(topic, partition): LATEST for partition in led}, read_committed=True)
         self.stable = {key.partition: range(led[key.partition].start, end.offset) for key, end in ends.items()}
@@ -160,12 +164,11 @@ class MatchReader:
             for partition, offsets in self.stable.items()
         }
         scan = Scan(self.logs, unread, self._wanted)
-        problems = dict.fromkeys(ranges.keys() - led.keys(), NO_LEADER)
-        for record in self._matches(scan, problems):
+        for record in self._matches(scan, self._unreadable):
             self._positions[record.partition] = record.offset + 1
             yield record
         self._positions |= {partition: offsets.stop for partition, offsets in unread.items() if offsets and partition not in scan.problems}
-        raise_if_incomplete(problems | scan.problems)
+        raise_if_incomplete(dict.fromkeys(ranges.keys() - led.keys(), NO_LEADER) | self._unreadable | scan.problems)
 
     def warnings(self, ranges: Mapping[int, range], *, has_matches: bool) -> list[str]:
         """Return the reasons why the result for these ranges may not be what the filter was meant to find.
@@ -245,7 +248,7 @@ class MatchReader:
             if record is None:
                 continue
             if record.standing is Standing.UNREADABLE:
-                problems[record.partition] = (record.value or b"").decode()
+                problems.setdefault(record.partition, record.problem)
             elif not record.is_data or record.standing is Standing.ABORTED:
                 continue
             elif self._filter and (reason := self._filter.problem(record)):

@@ -31,7 +31,7 @@ class Standing(IntEnum):
     CONTROL = 4
     """A transaction marker or KRaft control record. Consumers never receive it."""
     UNREADABLE = 5
-    """A placeholder for a corrupt batch. The placeholder record's value contains the error message."""
+    """A placeholder for a batch that is corrupt or too large to decompress. Its value names the offsets and the reason."""
 
 
 class ListedRecord(NamedTuple):
@@ -61,6 +61,11 @@ class ListedRecord(NamedTuple):
     def is_data(self) -> bool:
         """Whether this is a data record written by a producer."""
         return self.standing < Standing.CONTROL
+
+    @property
+    def problem(self) -> str:
+        """Why the batch that this record stands for cannot be read. Empty for a real record."""
+        return (self.value or b"").decode() if self.standing is Standing.UNREADABLE else ""
 
 
 Progress = Callable[[int, int], None]

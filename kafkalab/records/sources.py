@@ -5,19 +5,15 @@ import time
 from collections.abc import Generator, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Final
 
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
-from kafkalab.records.reading.logs import NO_LEADER, covered, open_logs
+from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, covered, open_logs
 from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, OnWait, Progress, RecordSource, Standing
 from kafkalab.records.search.filters import compile_filter
-
-INCOMPLETE: Final = translatable("Partition {partition} was not read completely: {reason}")
 
 
 def read_query(
@@ -38,7 +34,7 @@ def read_query(
                 raise_if_incomplete(scan.problems)
                 progress(scan.passed, scan.total)
             elif record.standing is Standing.UNREADABLE:
-                raise_if_incomplete({record.partition: (record.value or b"").decode()})
+                raise_if_incomplete({record.partition: record.problem})
             elif record.is_data and record.standing is not Standing.ABORTED:
                 yield record
         raise_if_incomplete(scan.problems)

@@ -20,12 +20,11 @@ import msgspec
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, TimedOut, check
-from kafkalab.client.metadata import by_topic
+from kafkalab.client.fetching import FetchPosition, send_fetch
 from kafkalab.client.offsets import EARLIEST, list_offsets
 from kafkalab.client.topics import retry_on_new
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, records_of
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.writing.producer import NewRecord, Producer
@@ -178,11 +177,9 @@ class Store:
             self._on_change()
 
     def _fetch(self) -> bytes:
-        wanted = {"partition": 0, "fetch_offset": self._next_offset, "partition_max_bytes": FETCH_BYTES}
-        topics = by_topic([(_PARTITION, wanted)], "topic")
-        response = self._client.send(self._client.leader(_PARTITION), ApiKey.FETCH, {"replica_id": -1, "topics": topics})
-        check(response.error_code)
-        for result in (partition for topic in response.responses for partition in topic.partitions):
+        positions = {_PARTITION: FetchPosition(self._next_offset, FETCH_BYTES)}
+        results = send_fetch(self._client, self._client.leader(_PARTITION), positions, FETCH_BYTES, read_committed=False)
+        for result in results.values():
             check(result.error_code)
             if result.records:
                 return bytes(result.records)

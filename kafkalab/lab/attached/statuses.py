@@ -53,7 +53,7 @@ class StatusKeeper:
         self._asked: dict[int, int] = {}
         """The number of the last Fetch request that went to each broker."""
         self._fetches = 0
-        self._unreadable_topics: set[str] = set()
+        self._unreadable_topics: dict[str, Errors] = {}
 
     def start(self, client: KafkaClient, is_attended: Callable[[], bool]) -> None:
         self._thread = threading.Thread(target=self._run, args=(client, is_attended), name="kafkalab-waiting-records", daemon=True)
@@ -111,7 +111,8 @@ class StatusKeeper:
     def gaps(self) -> dict[str, str]:
         """Return the error with which the cluster refuses to return some waiting records, keyed by API name."""
         with self._lock:
-            return {"Fetch": Errors.TOPIC_AUTHORIZATION_FAILED.name} if self._unreadable_topics else {}
+            errors = self._unreadable_topics.values()
+            return {"Fetch": min(errors).name} if errors else {}
 
     def fetch_once(self, finder: RecordFinder) -> bool:
         """Send one Fetch request, to the broker that has waited longest for its turn. Return False if no record is wanted."""
@@ -126,8 +127,9 @@ class StatusKeeper:
         finder.keep_only(wanted)
         lookups = finder.look_up(leader, positions)
         with self._lock:
-            self._unreadable_topics -= {position.topic for position in lookups}
-            self._unreadable_topics |= {position.topic for position, lookup in lookups.items() if lookup.is_denied}
+            for position in lookups:
+                self._unreadable_topics.pop(position.topic, None)
+            self._unreadable_topics |= {position.topic: lookup.error for position, lookup in lookups.items() if lookup.error}
             self._watch.take_lookups(lookups)
             self._publish()
         return True

@@ -113,7 +113,7 @@ def read_keys(logs: FetchedLogs, records_max: int) -> TopicKeys:
         if record.standing in (Standing.PLAIN, Standing.COMMITTED):
             index.add(record)
         elif record.standing is Standing.UNREADABLE:
-            index.problems[record.partition] = (record.value or b"").decode(errors="replace")
+            index.problems[record.partition] = record.problem
         elif record.is_data:
             index.has_uncommitted = True
     index.problems |= scan.problems

@@ -4,9 +4,10 @@ import struct
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import (
     BATCH_LENGTH_MIN,
     CODEC_MASK,
@@ -22,10 +23,14 @@ from kafkalab.engine.record.batch import (
     records_payload,
     validate,
 )
+from kafkalab.engine.record.compression import DECOMPRESSED_BYTES_MAX, LargeRecords
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.columns import Batch, Columns, Located, read_field, read_headers
 from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
 """Unpacks these fields from a batch header: base offset, length, attributes, last offset delta, max timestamp, producer id and record
@@ -47,6 +52,12 @@ class Fetched(NamedTuple):
     data: bytes
     aborted: Sequence[tuple[int, int]] | None = ()
     """The first offset and producer id of each aborted transaction. None if the data starts at or after the last stable offset."""
+
+    @classmethod
+    def committed(cls, result: FetchResponse.Partition) -> Fetched:
+        """Take a partition's part of the response to a ``read_committed`` fetch."""
+        aborted = [(transaction.first_offset, transaction.producer_id) for transaction in result.aborted_transactions or ()]
+        return cls(bytes(result.records or b""), aborted)
 
 
 _CandidateBatch = tuple[int, Standing, list[int] | None]
@@ -127,7 +138,7 @@ class Chunk:
         """Yield the records that may match the search filter. The other records are rejected before parsing, by quick checks on the raw
         bytes and on whole batches.
 
-        A corrupt batch yields a single UNREADABLE record.
+        A batch that cannot be read yields a single UNREADABLE record.
         """
         groups = self._groups() if self._sieve or screen else [[candidate] for candidate in self._candidate_batches]
         for group in reversed(groups) if backwards else groups:
@@ -160,7 +171,7 @@ class Chunk:
                 yield self._unreadable(header, error)
 
     def _unreadable(self, header: BatchHeader, error: Exception) -> ListedRecord:
-        reason = str(error if isinstance(error, ApiError) else malformed("the records are truncated")).encode()
+        reason = why_unreadable(header, error).encode()
         place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
         return ListedRecord(*place, None, reason, (), header, Standing.UNREADABLE)
 
@@ -244,6 +255,17 @@ class Chunk:
             if delta > expected:
                 self.holes.append((header.base_offset + expected, header.base_offset + delta))
             expected = delta + 1
+
+
+def why_unreadable(header: BatchHeader, error: Exception) -> str:
+    """Name the offsets of a batch whose records could not be decoded, and the reason."""
+    first = header.base_offset
+    last = header.last_offset
+    if isinstance(error, LargeRecords):
+        text = translatable("Offsets {first} to {last} could not be read, because their batch decompresses to more than {size} MiB.")
+        return text.format(first=first, last=last, size=DECOMPRESSED_BYTES_MAX >> 20)
+    text = translatable("Offsets {first} to {last} could not be read, because their batch is corrupt: {reason}")
+    return text.format(first=first, last=last, reason=error if isinstance(error, ApiError) else malformed("the records are truncated"))
 
 
 def _locate(payload: bytes, at: int, end: int, find: Finder | None, place: int = -1) -> tuple[list[int], int]:

@@ -31,6 +31,7 @@ def count_errors(query: RecordQuery) -> ErrorGroups | None:
                 if records >= RECORDS_MAX or size_bytes >= BYTES_MAX:
                     is_complete = False
                     break
+                is_complete &= not record.problem
                 records, size_bytes = records + 1, size_bytes + record.size_bytes
                 if (letter := dead_letter_of(record.topic, record.headers)) is not None:
                     counts[letter.error_group] += 1

@@ -9,7 +9,7 @@ from kafkalab.client.errors import TimedOut
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.latest_values import LatestValues
 from kafkalab.records.reading.listing import TAIL_WORK_MAX_S, Listing
-from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, Logs, PartitionUnavailable
+from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, Logs
 from kafkalab.records.reading.query import RecordQuery, Status
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, Standing
@@ -68,8 +68,7 @@ class LatestListing(Listing):
     def _is_reliable(self, record: ListedRecord) -> bool:
         """Give up on a partition at a record that may or may not have replaced a value."""
         if record.standing in (Standing.UNREADABLE, Standing.UNDECIDED) and record.partition not in self._unlisted:
-            is_damaged = record.standing is Standing.UNREADABLE
-            reason = str(PartitionUnavailable.damaged(record.offset)) if is_damaged else _UNDECIDED.format(offset=record.offset)
+            reason = record.problem or _UNDECIDED.format(offset=record.offset)
             self._unlisted = self._unlisted | {record.partition: reason}
         return record.partition not in self._unlisted
 

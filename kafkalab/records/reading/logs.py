@@ -1,24 +1,25 @@
 """Reads record batches, from a topic's partition leaders, the metadata log files or a recording."""
 
 import threading
+import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed, TimedOut, check
+from kafkalab.client.fetching import FetchPosition, emptied_by_compaction, send_fetch, stable_end
 from kafkalab.client.offsets import EARLIEST, LATEST, list_offsets
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.reader import PartitionReader
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.query import RecordQuery, Start
 from kafkalab.records.reading.recorded import RecordedLogs
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import FetchRequest
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 
 CLIENT_ID: Final = "kafkalab-window-records"
@@ -28,11 +29,20 @@ THROTTLED_FETCHES_MAX: Final = 6
 """The maximum number of fetch attempts while the client is throttled. A throttled fetch returns no records. The quota normally recovers
 after two or three attempts, but takes longer if other clients share it.
 """
+EMPTY_FETCHES_MIN: Final = 3
+"""How often a fetch that returns nothing is tried, even if the client's timeout has passed."""
+EMPTY_PAUSE_S: Final = 0.25
 NO_LEADER: Final = translatable("The partition has no leader. Start a broker that hosts one of its replicas.")
+INCOMPLETE: Final = translatable("Partition {partition} was not read completely: {reason}")
 END_UNKNOWN: Final = translatable(
     "The new leader of {partition} cannot tell where the readable log ends until enough replicas are in sync (min.insync.replicas)."
 )
 OVER_QUOTA: Final = translatable("The next batch could not be fetched because this client is throttled by a quota (consumer_byte_rate).")
+
+_NOT_RETURNED: Final = translatable(
+    "Offsets {first} to {last} could not be read, because the broker returned no records. Its tiered storage may be slow or unavailable."
+)
+_ASKING_AGAIN: Final = translatable("The broker has not returned the records of {partition} yet. They may be in tiered storage.")
 
 
 class OutOfRange(Exception):
@@ -48,6 +58,14 @@ class PartitionUnavailable(ClientError):
     @classmethod
     def damaged(cls, offset: int) -> PartitionUnavailable:
         return cls(translatable("The log is corrupt at offset {offset}, or uses a format from before Kafka 0.11.").format(offset=offset))
+
+
+class NotReturned(PartitionUnavailable):
+    """Raised when a broker keeps responding with no records and no error, although the log goes on."""
+
+    @classmethod
+    def of(cls, unread: range) -> NotReturned:
+        return cls(_NOT_RETURNED.format(first=unread.start, last=unread.stop - 1))
 
 
 class _NoSuchPartition(BrokerError):
@@ -72,10 +90,11 @@ class Logs(Protocol):
         """Return each partition's first offset at or after a timestamp, or -1 if there is no such offset."""
 
     def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
-        """Fetch batches, starting with the batch that contains ``offset``. At least one batch is returned, unless the offset is at the end
-        of the log.
+        """Fetch batches, starting with the batch that contains ``offset``. At least one batch is returned, unless it is certain that the
+        log has no more.
 
         :raises OutOfRange: if the offset has been deleted.
+        :raises PartitionUnavailable: if the batches cannot be read.
         """
 
 
@@ -93,6 +112,7 @@ class FetchedLogs:
         self._client = client
         self._on_wait = on_wait
         self._topic_id = topic_id
+        self._has_stayed_empty = False
         self.has_timed_out = False
 
     def ranges(self, partition: int | None) -> dict[int, range | None]:
@@ -119,49 +139,63 @@ class FetchedLogs:
         return self._retry(lambda: self._list(partitions, LATEST, read_committed=True))
 
     def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
-        def attempt() -> Fetched:
-            # Try read_committed first, because only that isolation level lists aborted transactions. A second fetch may be needed, because
-            # read_committed returns no records beyond the last stable offset.
-            result = self._fetch(partition, offset, size_bytes, read_committed=True)
-            if result.records:
-                return Fetched(
-                    bytes(result.records), [(aborted.first_offset, aborted.producer_id) for aborted in result.aborted_transactions or ()]
-                )
-            if offset >= result.high_watermark:
-                # A new leader's high watermark may briefly be lower than the previous leader's.
-                raise BrokerError(Errors.OFFSET_NOT_AVAILABLE, f"{self.topic}-{partition}")
-            return Fetched(bytes(self._fetch(partition, offset, size_bytes, read_committed=False).records or b""), None)
-
         try:
-            return self._retry(attempt)
+            return self._retry(lambda: self._fetch_patiently(TopicPartition(self.topic, partition), FetchPosition(offset, size_bytes)))
         except (TimedOut, BrokerError) as error:
             raise PartitionUnavailable(str(error.__cause__ or error)) from error
 
-    def _fetch(self, partition: int, offset: int, size_bytes: int, *, read_committed: bool) -> Any:
+    def _fetch_patiently(self, key: TopicPartition, position: FetchPosition) -> Fetched:
+        """Repeat a fetch while it returns nothing. Only the first partition that fails in this way gets the client's whole timeout."""
+        timeout_s = 0.0 if self._has_stayed_empty else self._client.timeout_s
+        deadline = min(time.monotonic() + timeout_s, self._client.ends_at)
+        attempts = 0
+        while True:
+            attempts += 1
+            try:
+                return self._fetch_once(key, position, checks_compaction=attempts == 2)
+            except NotReturned:
+                if attempts >= EMPTY_FETCHES_MIN and time.monotonic() >= deadline:
+                    self._has_stayed_empty = True
+                    raise
+            if attempts == 2:
+                self._on_wait(_ASKING_AGAIN.format(partition=key))
+            if attempts >= 2:
+                self._client.pause(EMPTY_PAUSE_S)
+
+    def _fetch_once(self, key: TopicPartition, position: FetchPosition, *, checks_compaction: bool) -> Fetched:
+        # Only read_committed lists aborted transactions, so read_uncommitted is used only from the last stable offset on.
+        result = self._send(key, position, read_committed=True)
+        if result.records:
+            return Fetched.committed(result)
+        if position.offset >= result.high_watermark:
+            # A new leader's high watermark may briefly be lower than the previous leader's.
+            raise BrokerError(Errors.OFFSET_NOT_AVAILABLE, str(key))
+        unread = range(position.offset, result.high_watermark)
+        end = stable_end(result)
+        if position.offset < end:
+            if not (checks_compaction and emptied_by_compaction(self._client, self._client.leader(key), {key: end})):
+                raise NotReturned.of(unread)
+            if end >= result.high_watermark:
+                return Fetched(b"")
+            position = position._replace(offset=end)
+        if records := self._send(key, position, read_committed=False).records:
+            return Fetched(bytes(records), None)
+        raise NotReturned.of(unread)
+
+    def _send(self, key: TopicPartition, position: FetchPosition, *, read_committed: bool) -> FetchResponse.Partition:
         self._metadata()
-        wanted: FetchRequest.Partition.Body = {"partition": partition, "fetch_offset": offset, "partition_max_bytes": size_bytes}
-        body: FetchRequest.Body = {
-            "topics": [{"topic": self.topic, "partitions": [wanted]}],
-            "replica_id": -1,
-            "max_wait": 0,
-            "min_bytes": 0,
-            "max_bytes": size_bytes,
-            "isolation_level": int(read_committed),
-        }
-        leader = self._client.leader(TopicPartition(self.topic, partition))
+        leader = self._client.leader(key)
         for _ in range(THROTTLED_FETCHES_MAX):
-            response = self._client.send(leader, ApiKey.FETCH, body)
-            check(response.error_code)
-            if response.responses:
+            if results := send_fetch(self._client, leader, {key: position}, position.size_bytes, read_committed=read_committed):
                 break
         else:
             raise PartitionUnavailable(OVER_QUOTA)
-        result = response.responses[0].partitions[0]
+        result = results[key]
         if result.error_code == Errors.OFFSET_OUT_OF_RANGE:
             self._client.forget_routes()
             self._metadata()
-            raise OutOfRange(self._list([partition], EARLIEST)[partition])
-        check(result.error_code, f"{self.topic}-{partition}")
+            raise OutOfRange(self._list([key.partition], EARLIEST)[key.partition])
+        check(result.error_code, str(key))
         return result
 
     def _metadata(self) -> Any:

@@ -7,7 +7,7 @@ from operator import itemgetter
 from typing import Final
 
 from kafkalab.records.reading.batches import Chunk
-from kafkalab.records.reading.logs import Logs, OutOfRange, PartitionUnavailable
+from kafkalab.records.reading.logs import Logs, NotReturned, OutOfRange, PartitionUnavailable
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.filters import Filter
 
@@ -41,6 +41,8 @@ class PartitionScan:
         self.deleted = 0
         """The number of offsets deleted from the log since the scan started."""
         self.problem = ""
+        self.not_returned = range(0)
+        """The offsets that were left unread because the broker returned nothing."""
         self.first_fetch_bytes = FETCH_BYTES_MIN
         """The size of the first fetch of a forward scan. A caller that knows how large the records are can save some fetches."""
 
@@ -54,8 +56,10 @@ class PartitionScan:
         screen = self._wanted.screen if self._wanted else None
         start, stop = self.offsets.start, self.offsets.stop
         timestamp_ms = 0
+        unread = self.offsets
         try:
             for chunk, low, high in self._chunks_backwards() if backwards else self._chunks(start, stop, self.first_fetch_bytes):
+                unread = range(start, low) if backwards else range(high, stop)
                 if chunk is None:
                     self.deleted += high - low
                     continue
@@ -72,6 +76,9 @@ class PartitionScan:
                 if chunk.size_bytes:
                     timestamp_ms = chunk.first_timestamp_ms if backwards else chunk.last_timestamp_ms
                     yield timestamp_ms, self, stop - low if backwards else high - start, None
+        except NotReturned:
+            self.not_returned = unread
+            self.problem = str(NotReturned.of(unread))
         except PartitionUnavailable as error:
             self.problem = str(error)
         else:

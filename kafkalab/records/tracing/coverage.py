@@ -13,7 +13,7 @@ from kafkalab.client.metadata import PartitionMetadata, TopicMetadata
 from kafkalab.client.offsets import EARLIEST, LATEST, ListedOffset, list_offsets
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.reading.logs import NO_LEADER, Logs
+from kafkalab.records.reading.logs import NO_LEADER, Logs, NotReturned
 from kafkalab.records.reading.query import RecordedPartition
 from kafkalab.records.reading.recorded import RecordedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MAX, FETCH_BYTES_MIN, HELD_BYTES, PartitionScan
@@ -90,8 +90,7 @@ class Coverage(ABC):
         """Yield the offsets that have not been searched, newest first. The caller reads each slice before it asks for the next."""
         left = {}
         for key in self.ranges if partitions is None else partitions:
-            offsets = self.ranges[key]
-            left[key] = range(max(self._first_offset(key), self._searched_ends.get(key, 0)), offsets.stop)
+            left[key] = range(self._first_unsearched(key), self.ranges[key].stop)
         self.total = self.searched + sum(map(len, left.values()))
         for floors in self._periods(left):
             size = FIRST_SLICE
@@ -111,6 +110,9 @@ class Coverage(ABC):
 
     def _first_offset(self, key: TopicPartition) -> int:
         return self.ranges[key].start
+
+    def _first_unsearched(self, key: TopicPartition) -> int:
+        return max(self._first_offset(key), self._searched_ends.get(key, 0))
 
     def _periods(self, left: Mapping[TopicPartition, range]) -> Iterator[Mapping[TopicPartition, int]]:
         """Yield the offsets at which each period starts, newest period first. A partition that is left out has no such limit."""
@@ -137,7 +139,7 @@ class Coverage(ABC):
             for _, _, passed, record in scan.steps():
                 self.searched = min(self.total, searched + max(0, passed))
                 if record is not None and record.standing is Standing.UNREADABLE:
-                    self._damage[key] = (record.value or b"").decode()
+                    self._damage[key] = record.problem
                 else:
                     yield record
         except Cancelled:
@@ -146,7 +148,11 @@ class Coverage(ABC):
             scan.problem = str(error)
         if len(offsets) > FIRST_SLICE or key.topic not in self._record_bytes:
             self._record_bytes[key.topic] = scan.size_bytes // len(offsets)
-        if scan.problem:
+        if scan.not_returned:
+            # The older slices are given up too.
+            start = min(self._first_unsearched(key), scan.not_returned.start)
+            self._failures[key] = str(NotReturned.of(range(start, scan.not_returned.stop)))
+        elif scan.problem:
             self._failures[key] = scan.problem
 
 

@@ -4,17 +4,19 @@ import math
 from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
-from kafkalab.client.errors import ConnectionFailed, TimedOut, Unsupported
-from kafkalab.client.metadata import by_topic
+from kafkalab.client.errors import BrokerError, ConnectionFailed, TimedOut, Unsupported
+from kafkalab.client.fetching import FetchPosition, send_fetch
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import LENGTH_FIELD_END
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.records.reading.scan import HELD_BYTES
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import FetchResponse
 
 REQUESTS_AT_ONCE: Final = 8
 BATCH_BYTES_MAX: Final = 1_100_000
@@ -53,8 +55,7 @@ class Prefetcher:
         # Only read_committed lists aborted transactions, but it returns nothing beyond the last stable offset.
         undecided = []
         for entry, result in self._results(wanted, read_committed=True):
-            aborted = [(aborted.first_offset, aborted.producer_id) for aborted in result.aborted_transactions or ()]
-            self._hold(entry, Fetched(bytes(result.records or b""), aborted))
+            self._hold(entry, Fetched.committed(result))
             if not result.records and 0 <= result.last_stable_offset <= entry.offset < result.high_watermark:
                 undecided.append(entry)
         for entry, result in self._results(undecided, read_committed=False):
@@ -69,7 +70,7 @@ class Prefetcher:
         if _has_whole_batch(fetched.data):
             self._held[entry.partition, entry.offset] = fetched
 
-    def _results(self, wanted: Collection[Wanted], *, read_committed: bool) -> Iterator[tuple[Wanted, Any]]:
+    def _results(self, wanted: Collection[Wanted], *, read_committed: bool) -> Iterator[tuple[Wanted, FetchResponse.Partition]]:
         if self.bytes_left <= 0:
             return
         by_leader: dict[int, list[Wanted]] = {}
@@ -79,34 +80,18 @@ class Prefetcher:
         with ThreadPoolExecutor(REQUESTS_AT_ONCE, "kafkalab-trace-fetch") as pool:
             responses = [pool.submit(self._ask, leader, led, share_bytes, read_committed) for leader, led in by_leader.items()]
         entries = {entry.partition: entry for entry in wanted}
-        for topic in (topic for response in responses for topic in response.result()):
-            for result in topic.partitions:
+        for response in responses:
+            for key, result in response.result().items():
                 if not result.error_code:
-                    yield entries[TopicPartition(topic.topic, result.partition_index)], result
+                    yield entries[key], result
 
-    def _ask(self, leader: int, wanted: Sequence[Wanted], size_bytes: int, read_committed: bool) -> Sequence[Any]:
-        partitions = (
-            (
-                entry.partition,
-                {"partition": entry.partition.partition, "fetch_offset": entry.offset, "partition_max_bytes": entry.size_bytes},
-            )
-            for entry in wanted
-        )
-        topics = by_topic(partitions, "topic")
-        with suppress(ConnectionFailed, TimedOut, Unsupported):
-            return self._client.send(
-                leader,
-                ApiKey.FETCH,
-                {
-                    "topics": topics,
-                    "replica_id": -1,
-                    "max_wait": 0,
-                    "min_bytes": 0,
-                    "max_bytes": size_bytes,
-                    "isolation_level": int(read_committed),
-                },
-            ).responses
-        return ()
+    def _ask(
+        self, leader: int, wanted: Sequence[Wanted], size_bytes: int, read_committed: bool
+    ) -> dict[TopicPartition, FetchResponse.Partition]:
+        positions = {entry.partition: FetchPosition(entry.offset, entry.size_bytes) for entry in wanted}
+        with suppress(BrokerError, ConnectionFailed, TimedOut, Unsupported):
+            return send_fetch(self._client, leader, positions, size_bytes, read_committed=read_committed)
+        return {}
 
 
 class PrefetchedLogs(FetchedLogs):

@@ -8,10 +8,9 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, PartitionUnavailable
+from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, Standing
-from kafkalab.records.sources import INCOMPLETE
 from kafkalab.records.tracing.originals import Evidence, Match, evidence_of, match_original
 
 GAP_MAX: Final = 100
@@ -76,7 +75,11 @@ def _read(client: KafkaClient, source: TopicPartition, offsets: Collection[int])
     found: list[ListedRecord] = []
     for run in _runs(offset for offset in offsets if offset in readable):
         scan = Scan(logs, {source.partition: run}, None)
-        found += (record for record in scan if record is not None and record.is_data and record.offset in offsets)
+        for record in filter(None, scan):
+            if record.problem and record.batch and any(record.batch.base_offset <= offset <= record.offset for offset in offsets):
+                raise PartitionUnavailable(INCOMPLETE.format(partition=source, reason=record.problem))
+            if record.is_data and record.offset in offsets:
+                found.append(record)
         for reason in scan.problems.values():
             raise PartitionUnavailable(INCOMPLETE.format(partition=source, reason=reason))
     return found

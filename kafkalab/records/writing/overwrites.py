@@ -89,7 +89,7 @@ def find_latest(client: KafkaClient, partition: TopicPartition, keys: Collection
             if record is None:
                 continue
             if record.standing is Standing.UNREADABLE:
-                raise PartitionUnavailable.damaged(record.offset)
+                raise PartitionUnavailable(record.problem)
             if record.key is not None and record.key in keys and record.is_data and record.standing is not Standing.ABORTED:
                 found.setdefault(record.key, record)
             if len(found) == len(keys):

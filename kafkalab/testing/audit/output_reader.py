@@ -1,22 +1,19 @@
 """Reads an application's output topics as a ``read_committed`` consumer would."""
 
 from collections.abc import Collection, Iterator
-from typing import Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import LATEST, list_offsets
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.records.reading.batches import Chunk
-from kafkalab.records.reading.logs import FetchedLogs, OutOfRange
-from kafkalab.records.record import ListedRecord, Standing
-
-FETCH_BYTES: Final = 1 << 20
+from kafkalab.records.reading.cursor import Cursor
+from kafkalab.records.reading.logs import FetchedLogs
+from kafkalab.records.record import ListedRecord
 
 
 class OutputReader:
     def __init__(self, client: KafkaClient) -> None:
         self._client = client
-        self._read_offsets: dict[TopicPartition, int] = {}
+        self._cursors: dict[TopicPartition, Cursor] = {}
 
     def end_offsets(self, partitions: Collection[TopicPartition], *, read_committed: bool) -> dict[TopicPartition, int]:
         """Return the end offsets of the partitions that are not empty."""
@@ -25,15 +22,5 @@ class OutputReader:
 
     def new_records(self, partition: TopicPartition, end_offset: int) -> Iterator[ListedRecord]:
         """Yield the records before ``end_offset`` that have not been read yet."""
-        topic = partition.topic
-        logs = FetchedLogs(self._client, topic)
-        while (offset := self._read_offsets.get(partition, 0)) < end_offset:
-            try:
-                chunk = Chunk(topic, partition.partition, logs.fetch(partition.partition, offset, FETCH_BYTES), end_offset, None)
-            except OutOfRange as deleted:
-                self._read_offsets[partition] = max(deleted.start_offset, offset + 1)
-                continue
-            for record in chunk.records(backwards=False):
-                if record.standing in (Standing.PLAIN, Standing.COMMITTED):
-                    yield record
-            self._read_offsets[partition] = max(chunk.next_offset, offset + 1)
+        cursor = self._cursors.setdefault(partition, Cursor(partition.partition))
+        return cursor.records(FetchedLogs(self._client, partition.topic), end_offset)

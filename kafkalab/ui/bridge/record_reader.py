@@ -161,11 +161,17 @@ class RemoteListing:
         self.process.call(method, self._number, *args).add_done_callback(lambda answer: self._reader.post(partial(deliver, answer)))
 
     def read(self, ranges: Sequence[range], cancel: threading.Event, progress: Progress) -> Iterator[ListedRecord]:
-        """Yield the records in the given row ranges, skipping control records. This method blocks, so call it from a background job."""
+        """Yield the records in the given row ranges, skipping control records. This method blocks, so call it from a background job.
+
+        :raises ClientError: if a row stands for a batch that cannot be read.
+        """
+        from kafkalab.records.sources import raise_if_incomplete  # The UI process needs the client only for exports.
+
         done, total = 0, sum(map(len, ranges))
         for rows in ranges:
             while rows and not cancel.is_set():
                 records: list[ListedRecord] = self.process.call("records", self._number, rows[:RECORDS_PER_CALL]).result()
+                raise_if_incomplete({record.partition: record.problem for record in records if record.problem})
                 yield from (record for record in records if record.is_data)
                 rows, done = rows[len(records) :], done + len(records)
                 progress(done, total)

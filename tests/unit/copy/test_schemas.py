@@ -15,6 +15,7 @@ from kafkalab.cli import commands
 from kafkalab.client.topics import write_first
 from kafkalab.copy import CopyOptions, CopySide, plan_copy, run_copy
 from kafkalab.copy.sides import registry_address
+from kafkalab.copy.subjects import LIST_IS_CUT
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.records.formats import RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
@@ -207,3 +208,25 @@ def test_the_login_comes_from_the_url_or_the_client_properties(tmp_path):
     file.write_text("basic.auth.user.info=reader:a:b\n", encoding="utf-8")
     assert registry_address("localhost:1", str(file)) == RegistryAddress("http://localhost:1", "reader", "a:b")
     assert registry_address("http://admin:c@localhost:1", str(file)) == RegistryAddress("http://localhost:1", "admin", "c")
+
+
+@pytest.mark.parametrize("can_search", [True, False])
+def test_subjects_that_the_registry_does_not_list_are_asked_for(source, plan, monkeypatch, can_search):
+    topic = f"unlisted{can_search}"
+    source.register("alphabetically-first", "string")
+    source.register(f"{topic}-key", "string")
+    source.register(f"{topic}-shop.Unused", record("Unused"))
+    source.register(f"{topic}-shop.Event", record("Event"))
+    used = source.register(f"{topic}-shop.Event", record("Event", id="int"))
+    source.write(topic, used.to_bytes(5) + b"\0")
+    request = SchemaRegistry.request
+
+    def cut_list(registry, method, path, body=None):
+        is_list = path.startswith("/subjects?") and not (can_search and "subjectPrefix" in path)
+        return ["alphabetically-first"] if is_list else request(registry, method, path, body)
+
+    monkeypatch.setattr(SchemaRegistry, "request", cut_list)
+    planned = plan(topic)
+    expected = {("key", 1), ("shop.Event", 1), ("shop.Event", 2)} | ({("shop.Unused", 1)} if can_search else set())
+    assert {(version.subject.removeprefix(f"{topic}-"), version.version) for version in planned.schemas} == expected
+    assert (LIST_IS_CUT in planned.notes) != can_search

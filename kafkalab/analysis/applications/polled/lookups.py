@@ -36,8 +36,8 @@ def places_to_look_up(group: PolledGroup) -> Iterator[Place]:
 
 def _unread_places(group: PolledGroup, topic: PolledTopic, late_ms: float) -> Sequence[Place]:
     places = [place for place in topic.places.values() if waiting_records(group, place) or (place.offsets and group.has_caught_up)]
-    found = sum(place.record is not None or place.is_denied for place in places)
-    unread = sorted((place for place in places if place.record is None and not place.is_denied), key=lambda place: -place.offsets)
+    found = sum(place.record is not None or place.is_unreadable for place in places)
+    unread = sorted((place for place in places if place.record is None and not place.is_unreadable), key=lambda place: -place.offsets)
     if late := [place for place in unread if group.read_ms - place.since_ms >= late_ms]:
         return late[: max(0, RECORDS_PER_TOPIC_MAX - found)]
     return [] if found else [place for place in unread if place.is_first and place.offsets > 1][:1]

@@ -120,6 +120,7 @@ class Sampling:
             if moves.get(number, 0) < 0:
                 self._moves.append(_Move(place.position, -moves[number]))
         _follow_retention(topic, before, log_starts)
+        topic.is_lag_known = all(number in topic.places for number, sample in samples.items() if sample.committed is not None)
         is_active = self._attend(name, {number for number, moved in moves.items() if moved > 0})
         return [self._standing(place, samples[number], is_active=is_active) for number, place in topic.places.items()]
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Pace, Rhythm, Wait
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind, WaitingRecord
 
 REPLACEMENTS_MIN: Final = 2
@@ -25,7 +26,8 @@ class Lookup(NamedTuple):
     """The offsets before this one hold only transaction markers, aborted records and gaps."""
     record: WaitingRecord | None = None
     """The record at ``skipped_to``, if one was found."""
-    is_denied: bool = False
+    error: Errors = Errors.NONE
+    """Why the log cannot be read there."""
 
 
 @dataclass(slots=True)
@@ -72,8 +74,8 @@ class Place:
         return max(0, self.end - self.next_offset)
 
     @property
-    def is_denied(self) -> bool:
-        return self.lookup is not None and self.lookup.is_denied
+    def is_unreadable(self) -> bool:
+        return self.lookup is not None and bool(self.lookup.error)
 
 
 @dataclass(slots=True)
@@ -101,6 +103,8 @@ class PolledTopic:
     attendance: Attendance = field(default_factory=Attendance)
     status: GroupStatus = field(default_factory=GroupStatus)
     has_records: bool = False
+    is_lag_known: bool = True
+    """False if the end of a partition with a committed offset has never been read."""
     earlier_offsets: dict[int, int] = field(default_factory=dict)
     """Each partition's position in the sample before the last."""
     overtakings: int = 0

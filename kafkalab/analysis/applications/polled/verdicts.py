@@ -21,13 +21,15 @@ UNREST_MS_MIN: Final = 60_000
 REBALANCES_SEEN_MIN: Final = 3
 _OK: Final = GroupStatus()
 _NOT_WATCHED: Final = translatable("KafkaLab has not watched it long enough to be sure.")
-_UNREADABLE: Final = translatable("KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.")
+_UNREADABLE: Final = translatable("KafkaLab could not read these offsets, so they may hold only transaction markers or aborted records.")
 _NEVER_COMMITTED: Final = translatable("It has never committed there. Its handler may be blocked, or it may not commit at all.")
 _MAY_BE_DEPLOYING: Final = translatable("Its members may be restarting one after another.")
 _MAY_BE_MISSED: Final = translatable("KafkaLab reads its members only now and then, and can miss one that crashes soon after joining.")
 _MAY_HAVE_HALTED: Final = translatable("Records have waited for a commit longer than usual. It may be busy, or may have stopped working.")
 _MAY_BE_BLOCKED: Final = translatable("An open transaction hides its next records. It is blocked if it uses read_committed.")
 _NO_COMMITS: Final = translatable("It has no committed offsets, so KafkaLab cannot tell whether it processes its records.")
+
+_NO_END_OFFSETS: Final = translatable("KafkaLab has not been able to read where its partitions end, so its lag is unknown.")
 
 
 def judge_group(group: PolledGroup) -> GroupStatus:
@@ -36,15 +38,18 @@ def judge_group(group: PolledGroup) -> GroupStatus:
         topic = group.topics[name]
         topic.status = _TopicJudge(group, topic, pace).judge()
     statuses = (topic.status for topic in group.topics.values() if topic.status != _OK)
-    without_problem = GroupStatus(doubt=_NO_COMMITS) if _is_unmeasured(group) else _OK
+    without_problem = GroupStatus(doubt=_why_unmeasured(group))
     worst = min(statuses, key=lambda each: urgency(each.status, is_certain=each.is_certain), default=without_problem)
     return replace(worst, rewind=group.rewind)
 
 
-def _is_unmeasured(group: PolledGroup) -> bool:
-    """Whether a group may have records to process, and no offset that shows its progress. Without members, its topics are unknown."""
+def _why_unmeasured(group: PolledGroup) -> str:
+    """Say why no offset shows the progress of a group that may have records to process. Without members, its topics are unknown."""
     topics = group.topics.values()
-    return all(topic.is_uncommitted for topic in topics) and (not group.member_ids or any(topic.has_records for topic in topics))
+    if not all(topic.is_lag_known for topic in topics):
+        return _NO_END_OFFSETS
+    may_have_records = not group.member_ids or any(topic.has_records for topic in topics)
+    return _NO_COMMITS if may_have_records and all(topic.is_uncommitted for topic in topics) else ""
 
 
 def is_abandoned(topic: PolledTopic, now_ms: float) -> bool:
@@ -94,7 +99,7 @@ class _TopicJudge:
         self._topic = topic
         self._pace = pace
         self._now_ms = group.read_ms
-        looked_up = (place for place in topic.places.values() if place.record is not None or place.is_denied)
+        looked_up = (place for place in topic.places.values() if place.record is not None or place.is_unreadable)
         self._waiting = [place for place in looked_up if waiting_records(group, place)]
 
     def judge(self) -> GroupStatus:
@@ -258,4 +263,4 @@ class _TopicJudge:
 
 
 def _may_be_empty(places: Sequence[Place]) -> bool:
-    return all(place.is_denied and place.end == place.first_end for place in places)
+    return all(place.is_unreadable and place.end == place.first_end for place in places)

@@ -38,7 +38,7 @@ STANDINGS: Final = {
         "●", translatable("control record"), "accent", translatable("Kafka wrote this control record. Consumers do not receive it.")
     ),
     Standing.UNREADABLE: StandingWords(
-        "▲", translatable("corrupt batch"), "error", translatable("The batch is corrupt, and its records cannot be read.")
+        "▲", translatable("unreadable batch"), "error", translatable("The batch is corrupt or too large, so its records cannot be read.")
     ),
 }
 

@@ -10,6 +10,7 @@ from kafkalab.analysis.applications.arrivals import LOG_ENDS_MAX, Arrivals
 from kafkalab.analysis.applications.polled.sampling import GroupSample, PartitionSample, TopicSample
 from kafkalab.analysis.applications.polled.state import Lookup, Position
 from kafkalab.analysis.applications.polled.watch import STALE_MS, GroupWatch
+from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
 
@@ -110,7 +111,7 @@ class Group:
     def _look_up(self, position: Position) -> Lookup:
         self.lookups += 1
         if self.is_denied:
-            return Lookup(position.offset, is_denied=True)
+            return Lookup(position.offset, error=Errors.TOPIC_AUTHORIZATION_FAILED)
         log = self.logs[position.partition][: self.open_from]
         offset = next((offset for offset in range(position.offset, len(log)) if log[offset] is not None), None)
         if offset is None:

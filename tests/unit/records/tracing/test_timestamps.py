@@ -29,7 +29,7 @@ class OneBroker:
         results = [
             Entry(partition_index=asked["partition"], error_code=0, records=BATCH, aborted_transactions=()) for asked in topic["partitions"]
         ]
-        return Entry(responses=[Entry(topic=topic["topic"], partitions=results)])
+        return Entry(error_code=0, responses=[Entry(topic=topic["topic"], partitions=results)])
 
 
 def test_each_request_reads_one_offset_of_every_partition() -> None:
