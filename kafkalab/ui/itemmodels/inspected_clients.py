@@ -7,13 +7,14 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.client_names import instance_words
 from kafkalab.ui.model.core.entities import Client, Connection, Group
+from kafkalab.ui.model.core.lag import offset_lag_of
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.diagnoses.error_rules import advice_of, reason_of
 from kafkalab.ui.model.listings.application_errors import last_error
 from kafkalab.ui.model.listings.client_entries import newest_error
 from kafkalab.ui.model.listings.lags import application_lag
-from kafkalab.ui.model.state.groups import has_offsets
+from kafkalab.ui.model.state.groups import has_measured_lag
 from kafkalab.ui.terms import with_terms
 from kafkalab.ui.theme.formats import (
     UNKNOWN,
@@ -42,6 +43,7 @@ def inspect_group(model: ClusterModel, group: Group, now_ms: float) -> Inspectio
         facts.append(Fact(tr("since"), f"{format_clock(group.since_ms)} · {format_ago(now_ms - group.since_ms)}"))
     if group.cause and not group.is_orphaned:
         facts.append(Fact(tr("cause"), tr_message(group.cause), prose=True))
+    lag = offset_lag_of(group.partitions.values())
     coordinator = tr("broker {id}, unavailable") if group.is_orphaned else tr("broker {id}")
     facts += [
         Fact(tr("members"), format_count(len(group.members))),
@@ -52,7 +54,7 @@ def inspect_group(model: ClusterModel, group: Group, now_ms: float) -> Inspectio
             Tone.WARN if group.is_orphaned else Tone.TEXT,
             link=Link.node(group.coordinator_id) if group.coordinator_id >= 0 else None,
         ),
-        Fact(tr("offset lag"), f"{format_count(group.lag)} · {group.lag_time_words}" if has_offsets(group) else UNKNOWN),
+        Fact(tr("offset lag"), f"{lag.amount} · {group.lag_time_words}" if lag and has_measured_lag(group) else UNKNOWN),
     ]
     if group.is_rebalancing and not group.is_orphaned and group.since_ms:
         facts.append(Fact(tr("rebalancing for"), format_ms(now_ms - group.rebalance_began_ms), Tone.WARN))

@@ -148,7 +148,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
         shown.more = [
             Fact(
                 group.group_id,
-                tr("offset {offset}").format(offset=format_offset(entry.committed)) + " · " + offset_lag_words(entry.lag)
+                tr("offset {offset}").format(offset=format_offset(entry.committed)) + " · " + offset_lag_words([entry])
                 if entry.committed >= 0
                 else tr("no committed offsets"),
                 link=group.link,

@@ -249,7 +249,7 @@ def group_face(group: Group) -> Face:
     """Build a group's row. It shows the state of an unstable group, and the offset lag of one without members."""
     is_settled = group.sign.tone not in (Tone.WARN, Tone.ERROR) and has_offsets(group)
     shows_lag = is_settled and group.lag and not group.members
-    lag = offset_lag_words(group.lag) if shows_lag else ""
+    lag = offset_lag_words(group.partitions.values()) if shows_lag else ""
     remark = lag if is_settled else group.sign.word
     tip = _joined(group.sign.word, trn("{n} member", "{n} members", len(group.members)), tr_message(group.cause))
     brief = format_count(group.lag) if shows_lag else ""

@@ -31,10 +31,10 @@ from kafkalab.ui.features.flow.tab import FlowTab
 from kafkalab.ui.itemmodels.roles import LinkRole, RemarkRole
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.applications import UNPROVEN
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import STATUS_SIGNS, UNCERTAIN_SIGNS, Sign, Tone
 from kafkalab.ui.model.listings.findings import labeled_text, of_application
-from kafkalab.ui.model.listings.lags import Lag
 from kafkalab.ui.model.listings.tools import is_tool
 from kafkalab.ui.shell.actions.palette_entries import palette_entries
 from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS, FLOW

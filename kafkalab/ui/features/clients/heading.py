@@ -16,7 +16,7 @@ from kafkalab.ui.model.ranking.earlier import earlier_words
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.ranking.of_applications import latest_error
 from kafkalab.ui.model.state.clients import TOPICS_NAMED_MAX
-from kafkalab.ui.model.state.groups import has_offsets, offset_lag_words
+from kafkalab.ui.model.state.groups import offset_lag_words
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Diagnosis, Heading, combine_diagnoses
 from kafkalab.ui.shell.services.applications import shown_application
@@ -40,7 +40,7 @@ def application_heading(context: WindowContext) -> Heading:
     if application is None:
         if group is None:
             return Heading(tr("Application"))
-        lag_words = offset_lag_words(group.lag) if has_offsets(group) else ""
+        lag_words = offset_lag_words(group.partitions.values())
         return Heading(group.group_id, [lag_words, context.services.group_line(group)], group_note(cluster, group))
     running, lag = len(application.instances), application_lag(cluster, application)
     is_about_group = context.stage.tab.key == "rebalances"

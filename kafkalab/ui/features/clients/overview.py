@@ -22,6 +22,7 @@ from kafkalab.ui.itemmodels.tables import Column, Order
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.applications import Application, ShownStatus, TopicTraffic
 from kafkalab.ui.model.core.changes import Part
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.rates import TimeSeries
 from kafkalab.ui.model.core.states import Sign, Tone
@@ -29,7 +30,6 @@ from kafkalab.ui.model.listings.built_in_groups import current_members, row_lag,
 from kafkalab.ui.model.listings.curves import recent_lag
 from kafkalab.ui.model.listings.findings import labeled_text
 from kafkalab.ui.model.listings.lag_trend import trend_per_minute, trend_words
-from kafkalab.ui.model.listings.lags import Lag
 from kafkalab.ui.model.listings.run_controls import has_commands
 from kafkalab.ui.model.listings.skips import skipped_words
 from kafkalab.ui.model.ranking.application_facts import ApplicationFacts, facts_of

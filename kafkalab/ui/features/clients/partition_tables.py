@@ -73,7 +73,7 @@ def _commit_time(row: ReadRow) -> str:
 _LAG: Final = _offset_column(
     translatable("Lag"),
     lambda row: row.amount,
-    detail=lambda row: offset_lag_words(row.offset_lag) if row.offset_lag >= 0 else "",
+    detail=lambda row: offset_lag_words([row.place] if row.place else []),
     is_optional=True,
 )
 _NEW_LAG: Final = _offset_column(translatable("New lag"), lambda row: row.amount, is_optional=True)

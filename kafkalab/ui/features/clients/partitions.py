@@ -39,7 +39,7 @@ class ReadRow(NamedTuple):
 
     @property
     def offset_lag(self) -> int:
-        return -1 if self.place is None or self.place.committed < 0 else self.place.lag
+        return -1 if self.place is None or not self.place.is_lag_known else self.place.lag
 
     @property
     def is_lagging(self) -> bool:
@@ -131,6 +131,6 @@ def _rows_of_group(cluster: ClusterModel, group: Group) -> Iterator[ReadRow]:
         if (partition := cluster.partition(*tp)) is not None:
             committed, end = sampled_position(place, partition)
             fetched = cluster.ledger.fetched(group.group_id, *tp)
-            lag = place.lag if committed >= 0 else -1
+            lag = place.lag if place.is_lag_known else -1
             position = fetched.stop if fetched else -1
             yield ReadRow(tp, group.group_id, owners.get(tp, ""), committed, position, end, lag, partition.log_start_offset, place)

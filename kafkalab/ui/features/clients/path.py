@@ -13,9 +13,10 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus
 from kafkalab.ui.model.core.entities import Group
+from kafkalab.ui.model.core.lag import offset_lag_of
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.model.listings.lags import application_lag, offset_lag_of
+from kafkalab.ui.model.listings.lags import application_lag
 from kafkalab.ui.model.state.clients import acks_words
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_count, format_rate, join_names

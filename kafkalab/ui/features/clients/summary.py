@@ -20,11 +20,12 @@ from kafkalab.ui.itemmodels.timeline import DETAIL
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Group
+from kafkalab.ui.model.core.lag import offset_lag_of
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.freshness import hidden_topics
 from kafkalab.ui.model.listings.curves import Measure, application_steps, group_steps, steps_of
-from kafkalab.ui.model.state.groups import has_offsets, lag_samples
+from kafkalab.ui.model.state.groups import has_measured_lag, has_offsets, lag_samples
 from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.panels.timeline_table import PageTimeline
@@ -282,14 +283,17 @@ class SummaryPage(RosterPage):
             curves = []
             title = tr("Lag")
             current = tr("unknown")
-        elif group is not None and has_offsets(group):
+        elif group is not None and has_measured_lag(group):
             curves = [Curve(group_steps(group))] if view == TOTAL else _partition_curves(group, in_seconds=view == SECONDS_BY_PARTITION)
             records = trn("{n} record", "{n} records", group.lag)
+            if (lag := offset_lag_of(group.partitions.values())) and not lag.is_known:
+                records = f"≥ {records}"
             title, current = tr("Offset lag"), f"{records} · {group.lag_time_words}" if group.lag else records
         else:
             curves = []
             title = tr("Offset lag")
-            current = tr("unknown") if group is not None and hidden_topics(self._context.cluster, group) else tr("no committed offsets")
+            is_unknown = group is not None and (has_offsets(group) or bool(hidden_topics(self._context.cluster, group)))
+            current = tr("unknown") if is_unknown else tr("no committed offsets")
         self.lag.show_plot(title, current, Plot(curves, now_ms, markers, self.reads.tone))
 
     def _show_writes(self, application: Application, markers: Sequence[tuple[float, str]]) -> None:

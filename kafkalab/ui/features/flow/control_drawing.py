@@ -5,9 +5,9 @@ from typing import Final, Literal
 
 from kafkalab.ui.features.flow.controls import PRESS, BufferLane, Button
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
-from kafkalab.ui.model.listings.lags import Lag
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.widgets.figures.shapes import BODY, NAME, SMALL, SMALL_STRONG, STRONG, Box, Drawing, Measure, Panel, Target, Text, pin
 

@@ -2,8 +2,8 @@
 
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.model.listings.lags import Lag
 
 PRESS: Final = "flow.press"
 """The action of every :class:`Button`. Its subject is a :class:`Press`."""

@@ -19,10 +19,11 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus, TopicTraffic
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.entities import Group, GroupPartition, Topic
+from kafkalab.ui.model.core.lag import Lag, offset_lag_of
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.model.core.states import NO_LEADER, HealthLevel, Tone
 from kafkalab.ui.model.diagnoses.trouble import is_below_min_isr
-from kafkalab.ui.model.listings.lags import Lag, application_lag, offset_lag_of
+from kafkalab.ui.model.listings.lags import application_lag
 from kafkalab.ui.model.listings.tools import is_tool
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.ranking.ranked_list import RankedList

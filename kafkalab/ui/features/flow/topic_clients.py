@@ -13,9 +13,10 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Connection, Group, GroupPartition
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.ui.model.listings.lags import Lag, partitions_lag, readers_of
+from kafkalab.ui.model.listings.lags import partitions_lag, readers_of
 from kafkalab.ui.model.ranking.entry import Entry
 from kafkalab.ui.model.state.programs import READ_IDLE_MS
 from kafkalab.ui.theme.formats import format_offset, join_names
@@ -243,10 +244,10 @@ def _client_connections(cluster: ClusterModel) -> list[Connection]:
 
 def _sampled_lag(group: Group, places: Iterable[GroupPartition]) -> Lag | None:
     """Return the lag of the samples from which the pins are drawn, or None if nothing is committed."""
-    sampled = [place for place in places if min(place.sampled) >= 0]
+    committed = [place for place in places if place.sampled[0] >= 0]
     # A share group may have finished some of the records after its start offset.
-    lags = [place.lag if group.is_share_type else offset_lag(*place.sampled) for place in sampled]
-    return Lag(sum(lags)) if lags else None
+    lags = [place.lag if group.is_share_type else offset_lag(*place.sampled) for place in committed]
+    return Lag(sum(lags), is_known=all(place.sampled[1] >= 0 for place in committed)) if lags else None
 
 
 def _partition_list(partitions: Sequence[int]) -> str:

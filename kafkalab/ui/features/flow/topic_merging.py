@@ -5,7 +5,7 @@ from typing import Final
 
 from kafkalab.ui.features.flow.topic_clients import Consumer, ConsumerGroup, Producer
 from kafkalab.ui.features.flow.topic_scene import Broker, TopicScene
-from kafkalab.ui.model.listings.lags import Lag
+from kafkalab.ui.model.core.lag import Lag
 
 TOPICS_MAX: Final = 3
 

@@ -14,7 +14,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.client_names import instance_words
-from kafkalab.ui.model.core.entities import Group
+from kafkalab.ui.model.core.entities import Group, GroupPartition
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.state.groups import offset_lag_words
 from kafkalab.ui.shell.parts.selection import Selection
@@ -65,7 +65,7 @@ class AssignmentMatrix(QWidget):
         self._edges: list[int] = [MARGIN + NAME_WIDTH]
         """The left edge of each column, and the right edge of the last one."""
         self._owner: dict[TopicPartition, str] = {}
-        self._lags: dict[TopicPartition, tuple[int, float]] = {}
+        self._committed: dict[TopicPartition, GroupPartition] = {}
         self._unassigned = ""  # status label for a member without partitions
         self._group_link: Link | None = None
         self.setMouseTracking(True)
@@ -92,7 +92,7 @@ class AssignmentMatrix(QWidget):
         self._edges = list(accumulate(widths, initial=MARGIN + NAME_WIDTH))
         self._unassigned = "" if group is None else group.unassigned_word
         places = {} if group is None else group.partitions
-        self._lags = {tp: (entry.lag, entry.lag_ms) for tp, entry in places.items() if entry.committed >= 0}
+        self._committed = {tp: entry for tp, entry in places.items() if entry.committed >= 0}
         self.setFixedSize(self._edges[-1] + MARGIN, HEADER_HEIGHT + max(1, len(self._members)) * CELL_HEIGHT + MARGIN)
         self.setAccessibleDescription("; ".join(self.describe_member(member) for member in self._members))
         self.update()
@@ -205,8 +205,8 @@ class AssignmentMatrix(QWidget):
         heirs = [member.member_id for member in self._members if tp in moves_of(member)[1]]
         parts = [tr("assigned to {member}").format(member=owner) if owner else tr("not assigned")]
         parts += [tr("moving to {member}").format(member=heir) for heir in heirs[:1]]
-        if tp not in self._lags:
+        if (place := self._committed.get(tp)) is None:
             return f"{tp}: {', '.join(parts)} · {tr('no committed offsets')}"
-        lag, lag_ms = self._lags[tp]
-        parts.append(offset_lag_words(lag))
-        return f"{tp}: {', '.join(parts)} · {format_lag_time(lag_ms)}"
+        parts.append(offset_lag_words([place]))
+        text = f"{tp}: {', '.join(parts)}"
+        return f"{text} · {format_lag_time(place.lag_ms)}" if place.is_lag_known else text

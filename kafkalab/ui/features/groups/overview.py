@@ -5,7 +5,7 @@ from kafkalab.ui.features.groups.rows import COLUMNS
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.links import LinkKind
-from kafkalab.ui.model.state.groups import has_offsets, offset_lag_words
+from kafkalab.ui.model.state.groups import offset_lag_words
 from kafkalab.ui.shell.changes.parts import stage_column
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.panels.table_panel import TablePanel
@@ -42,6 +42,6 @@ class GroupsOverview(StageView):
         summary = (
             trn("{n} group", "{n} groups", len(groups)),
             trn("{n} member", "{n} members", sum(len(group.members) for group in groups)),
-            offset_lag_words(sum(group.lag for group in groups)) if any(map(has_offsets, groups)) else "",
+            offset_lag_words(place for group in groups for place in group.partitions.values()),
         )
         self.panel.set_rows(groups, " · ".join(filter(None, summary)))

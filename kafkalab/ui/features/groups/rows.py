@@ -6,9 +6,11 @@ from typing import Final
 from kafkalab.ui.itemmodels.tables import Column, Order
 from kafkalab.ui.language import translatable
 from kafkalab.ui.model.core.entities import Group
+from kafkalab.ui.model.core.lag import offset_lag_of
 from kafkalab.ui.model.core.states import Sign, Tone
 from kafkalab.ui.model.listings.lag_trend import trend_per_minute, trend_words
 from kafkalab.ui.model.state.group_statuses import problem_sign
+from kafkalab.ui.model.state.groups import has_measured_lag
 from kafkalab.ui.shell.panels.lag_curve import LagCurve
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, join_names
 
@@ -19,7 +21,7 @@ def _sign(group: Group) -> Sign:
 
 def _trend(group: Group) -> str:
     trend = trend_per_minute(group.lag_history)
-    return UNKNOWN if trend is None or not (trend or _has_lag(group)) else trend_words(trend)
+    return UNKNOWN if trend is None or not (trend or has_measured_lag(group)) else trend_words(trend)
 
 
 def _trend_tone(group: Group) -> Tone:
@@ -27,8 +29,9 @@ def _trend_tone(group: Group) -> Tone:
     return Tone.MUTED if not trend else Tone.WARN if trend > 0 else Tone.OK
 
 
-def _has_lag(group: Group) -> bool:
-    return any(place.committed >= 0 and place.lag_changes.length for place in group.partitions.values())
+def _lag(group: Group) -> str:
+    lag = offset_lag_of(group.partitions.values())
+    return lag.amount if lag and has_measured_lag(group) else UNKNOWN
 
 
 COLUMNS: Final[tuple[Column[Group], ...]] = (
@@ -39,7 +42,7 @@ COLUMNS: Final[tuple[Column[Group], ...]] = (
     Column(translatable("Protocol"), lambda row: row.group_type, tone=lambda _: Tone.MUTED, detail=lambda row: row.protocol, width=76),
     Column(
         translatable("Offset lag"),
-        lambda row: format_count(row.lag) if _has_lag(row) else UNKNOWN,
+        _lag,
         lambda row: row.lag,
         mono=True,
         tip=translatable("High watermarks minus committed offsets. Unlike an application's lag, this includes transaction markers."),
@@ -48,7 +51,7 @@ COLUMNS: Final[tuple[Column[Group], ...]] = (
     ),
     Column(
         translatable("Behind"),
-        lambda row: row.lag_time_words if _has_lag(row) else UNKNOWN,
+        lambda row: row.lag_time_words if has_measured_lag(row) else UNKNOWN,
         lambda row: row.lag_ms / 1000,
         mono=True,
         tip=translatable("Age of the oldest record after the committed offset"),

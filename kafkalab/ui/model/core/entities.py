@@ -475,6 +475,11 @@ class GroupPartition:
     member_id: str = ""  # the member that this partition is assigned to; empty if unassigned
     lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # rows of (time, lag, behind_since_ms)
 
+    @property
+    def is_lag_known(self) -> bool:
+        """Whether ``lag`` was computed from a committed offset and a high watermark."""
+        return self.committed >= 0 and self.sampled[1] >= 0
+
 
 @dataclass(slots=True)
 class Group:
@@ -505,7 +510,7 @@ class Group:
     last_rebalance_ms: float = -1.0  # duration of the last rebalance; -1 if none was observed
     lag_history: TimeSeries = field(default_factory=TimeSeries)
     sample_times: Trail = field(default_factory=partial(Trail, "d", HISTORY_POINTS_MAX))
-    committed_count: int = 0  # number of partitions with a committed offset; ``lag_history`` covers only those partitions
+    measured_count: int = 0  # number of partitions whose lag is known; ``lag_history`` covers only those partitions
     color_index: int = -1  # index into the group colors; -1 until the group reads a topic
     status: GroupStatus | None = None  # the judgment from its offsets; only on an attached cluster
 

@@ -6,8 +6,9 @@ from functools import reduce
 from kafkalab.client.built_in_names import ADDED_CLIENT_ID, MANUAL_CLIENT_ID, is_built_in
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
+from kafkalab.ui.model.core.lag import Lag
 from kafkalab.ui.model.core.links import Link
-from kafkalab.ui.model.listings.lags import Lag, application_lag
+from kafkalab.ui.model.listings.lags import application_lag
 
 
 def is_added_consumer(application: Application) -> bool:

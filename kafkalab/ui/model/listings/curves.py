@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.ui.model.core.applications import HISTORY_SPAN_MS, Application
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.rates import TimeSeries
-from kafkalab.ui.model.state.groups import has_offsets
+from kafkalab.ui.model.state.groups import has_measured_lag
 
 Steps = list[tuple[float, float]]
 """A (time, new value) pair for each change in a value, oldest first."""
@@ -40,8 +40,8 @@ def application_steps(application: Application, measure: Measure, now_ms: float,
 
 
 def group_steps(group: Group) -> Steps:
-    """Return the history of a group's total offset lag. It is empty if the group has no committed offsets."""
-    return steps_of(zip(group.lag_history.times_ms, group.lag_history.values, strict=True)) if has_offsets(group) else []
+    """Return the history of a group's total offset lag. It is empty if no lag is known."""
+    return steps_of(zip(group.lag_history.times_ms, group.lag_history.values, strict=True)) if has_measured_lag(group) else []
 
 
 def recent_lag(application: Application, now_ms: float) -> TimeSeries:

@@ -1,44 +1,12 @@
 """Selects the lag that a page shows. This is the lag from an application's summary or, if there is none, the offset lag of its groups."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple
 
 from kafkalab.engine.telemetry.applications import PartitionReads, TopicReads
-from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus
 from kafkalab.ui.model.core.entities import GroupPartition
-from kafkalab.ui.theme.formats import format_count
-
-
-class Lag(NamedTuple):
-    """A lag, and which of the two kinds it is."""
-
-    records: int
-    is_offset_lag: bool = False
-    is_known: bool = True
-    """False if ``records`` covers only the part that was measured."""
-
-    @property
-    def amount(self) -> str:
-        """The number, such as ``5``, ``≥ 5`` or ``unknown``."""
-        if self.is_known:
-            return format_count(self.records)
-        return f"≥ {format_count(self.records)}" if self.records else tr("unknown")
-
-    @property
-    def words(self) -> str:
-        """The number with its name, such as ``lag 5`` or ``offset lag 6``."""
-        return (tr("offset lag {lag}") if self.is_offset_lag else tr("lag {lag}")).format(lag=self.amount)
-
-    @property
-    def cell(self) -> str:
-        """The text for a table column whose heading is *Lag*."""
-        return self.words if self.is_offset_lag else self.amount
-
-    def plus(self, other: Lag) -> Lag:
-        """Add two lags. The sum is known only if both are."""
-        return Lag(self.records + other.records, self.is_offset_lag or other.is_offset_lag, self.is_known and other.is_known)
+from kafkalab.ui.model.core.lag import Lag, offset_lag_of
 
 
 def application_lag(cluster: ClusterModel, application: Application, topic: str | None = None) -> Lag | None:
@@ -87,12 +55,6 @@ def partitions_lag(
 def listed_reads(readers: Sequence[Application], group_id: str, topic: str) -> dict[int, PartitionReads]:
     """Return what the summaries say about each partition. An entry's offsets were measured together with its lag."""
     return {entry.partition: entry for reads in _reads_of(readers, topic) if reads.group == group_id for entry in reads.partitions}
-
-
-def offset_lag_of(places: Iterable[GroupPartition]) -> Lag | None:
-    """Return the total offset lag of some partitions, or None if none of them has a committed offset."""
-    lags = [place.lag for place in places if place.committed >= 0]
-    return Lag(sum(lags), is_offset_lag=True) if lags else None
 
 
 def _total(readers: Iterable[Application], lags: Sequence[int]) -> Lag | None:

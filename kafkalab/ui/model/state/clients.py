@@ -507,7 +507,7 @@ def _group_subtitle(client: Client, group: Group) -> str:
     if not client.connector or not group.partitions:
         return group_words(group)
     reads = tr("reads {topics}").format(topics=join_names(sorted({tp.topic for tp in group.partitions}), TOPICS_NAMED_MAX))
-    return f"{reads} · {offset_lag_words(group.lag)}" if has_offsets(group) else reads
+    return f"{reads} · {offset_lag_words(group.partitions.values())}" if has_offsets(group) else reads
 
 
 def _titles(client_id: str, programs: Sequence[Program], labels: Mapping[str, str]) -> list[str]:

@@ -8,7 +8,7 @@ the record at the committed offset. The groups table in the UI fetches that reco
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from kafkalab.analysis.offset_lag import offset_lag
@@ -21,13 +21,13 @@ from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.entities import Group, GroupPartition, Partition, Topic
+from kafkalab.ui.model.core.lag import offset_lag_of
 from kafkalab.ui.model.core.rates import HISTORY_POINTS_MAX, SAMPLE_INTERVAL_MS, TimeSeries
 from kafkalab.ui.model.core.rebalances import RebalanceLog
 from kafkalab.ui.model.core.trails import Trail
 from kafkalab.ui.model.state.advances import Advances, Gauge
 from kafkalab.ui.model.state.group_colors import GroupColors
 from kafkalab.ui.model.state.group_statuses import GroupStatuses
-from kafkalab.ui.theme.formats import format_count
 
 WATERMARKS_KEPT: Final = 2_400
 """The number of high watermark samples to keep for each consumed partition. This is enough for at least ten minutes."""
@@ -241,13 +241,17 @@ class Groups:
     def sample(self, topics: Mapping[str, Topic], now_ms: float, change: ChangeSet) -> None:
         """Compute each group's lag and append it to the group's lag history."""
         for group in self.groups.values():
-            lag, lag_ms, committed_count, group.is_lag_ms_lower_bound = 0, 0.0, 0, False
+            lag = 0
+            lag_ms = 0.0
+            measured_count = 0
+            group.is_lag_ms_lower_bound = False
             for tp, place in group.partitions.items():
                 watermarks = self._update_watermarks(tp, topics, now_ms)
                 done = self._update_share_start_offset(group, place, topics) if group.is_share_type else 0
-                committed_count += place.committed >= 0
+                measured_count += place.committed >= 0 and watermarks is not None
                 if watermarks is None:
                     place.sampled = place.committed, -1
+                    group.is_lag_ms_lower_bound |= place.committed >= 0
                     continue
                 if place.first_end_offset < 0:
                     place.first_end_offset = watermarks.last
@@ -260,10 +264,12 @@ class Groups:
                     place.lag_ms = max(now_ms - place.behind_since_ms, 0.0)
                     lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
             if group.partitions:
-                if committed_count != group.committed_count:
-                    # A partition's lag is unknown until the group first commits an offset for it, at which point the total lag jumps. Reset
-                    # the history, so that the jump is not mistaken for a trend.
-                    group.committed_count, group.lag_history = committed_count, TimeSeries()
+                if measured_count != group.measured_count:
+                    # A partition's lag is unknown until it has a committed offset and a high watermark, at which point the total lag jumps.
+                    # Reset the history, so that the jump is not mistaken for a trend.
+                    group.measured_count = measured_count
+                    group.lag_history = TimeSeries()
+                    change.groups.add(group.group_id)
                 group.lag_history.add(now_ms, lag)
                 group.sample_times.add(now_ms)
                 change.parts.add(Part.LAG)
@@ -332,9 +338,15 @@ def has_offsets(group: Group) -> bool:
     return any(place.committed >= 0 for place in group.partitions.values())
 
 
-def offset_lag_words(lag: int) -> str:
-    """Format a group's offset lag with its name. The word "lag" alone is reserved for an application's lag."""
-    return tr("offset lag {lag}").format(lag=format_count(lag))
+def has_measured_lag(group: Group) -> bool:
+    """Whether the lag of any of a group's partitions is known."""
+    return any(place.is_lag_known for place in group.partitions.values())
+
+
+def offset_lag_words(places: Iterable[GroupPartition]) -> str:
+    """Format the total offset lag of some partitions with its name. Empty if none has a committed offset."""
+    lag = offset_lag_of(places)
+    return "" if lag is None else lag.words
 
 
 def group_words(group: Group) -> str:
@@ -342,6 +354,5 @@ def group_words(group: Group) -> str:
     first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.sign.word
     if group.is_share_type and group.standing == "Stable":
         first = tr("share group")
-    if not has_offsets(group):
-        return first
-    return " · ".join((first, offset_lag_words(group.lag), group.lag_time_words))
+    parts = (first, offset_lag_words(group.partitions.values()), group.lag_time_words if has_measured_lag(group) else "")
+    return " · ".join(filter(None, parts))

@@ -242,7 +242,7 @@ def add_group(model: ClusterModel, application: str, group_id: str, topic: str, 
     """Add a consumer group to an application that reads ``topic``. The group has one member and an offset lag of 5."""
     member = GroupMemberLevel(member_id="1", instance_id=None, client_id=client_id, client_host="", assignment=((topic, 0),))
     group = model.groups[group_id] = Group(group_id, state="Stable", members=(member,))
-    group.partitions[TopicPartition(topic, 0)] = GroupPartition(topic, 0, committed=1, lag=5, lag_ms=600_000)
+    group.partitions[TopicPartition(topic, 0)] = GroupPartition(topic, 0, committed=1, sampled=(1, 6), lag=5, lag_ms=600_000)
     model.applications[application].groups += (group_id,)
     return group
 

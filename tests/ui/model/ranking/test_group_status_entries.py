@@ -1,6 +1,6 @@
 """Follows an attached cluster's groups from the poller's rounds and the fetched batches to the ranked list and the top bar."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, cast
@@ -21,12 +21,14 @@ from kafkalab.lab.attached.waiting_records import RecordFinder
 from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
+from kafkalab.ui.model.core.lag import Lag, offset_lag_of
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel
 from kafkalab.ui.model.diagnoses.health import Health
 from kafkalab.ui.model.ranking.health import shown_health
 from kafkalab.ui.model.ranking.of_group_statuses import status_entries
 from kafkalab.ui.model.ranking.ranked_list import RankedList
+from kafkalab.ui.model.state.groups import group_words
 
 START_MS = 1_700_000_000_000
 WRITTEN_MS = START_MS - 600_000
@@ -45,6 +47,7 @@ class Attached:
         self.committed: int | None = 3
         self.end = 10
         self.stable_offset = -1
+        self.cleanup_policy = "delete"
         self.member_id = "a"
         self.interval_ms = 10_000
         self.requests: list[Any] = []
@@ -60,9 +63,15 @@ class Attached:
         self.keeper = StatusKeeper(self._hub)
         self._finder = RecordFinder(cast(KafkaClient, self))
 
-    def send(self, node_id: int, api_key: Any, body: Any, *, version_max: int) -> Any:
+    def retry(self, attempt: Callable[[], Any]) -> Any:
+        return attempt()
+
+    def send(self, node_id: int, api_key: Any, body: Any) -> Any:
         self.requests.append(api_key)
-        return SimpleNamespace(responses=[SimpleNamespace(topic="orders", partitions=[self._result])])
+        if api_key == ApiKey.DESCRIBE_CONFIGS:
+            policy = SimpleNamespace(name="cleanup.policy", value=self.cleanup_policy)
+            return SimpleNamespace(results=[SimpleNamespace(resource_name="orders", error_code=0, configs=[policy])])
+        return SimpleNamespace(error_code=0, responses=[SimpleNamespace(topic="orders", partitions=[self._result])])
 
     def poll(self, rounds: int = 1, *, is_read: bool = True) -> Attached:
         member = lv.GroupMemberLevel(member_id=self.member_id, instance_id=None, client_id="c", client_host="", assignment=(("orders", 0),))
@@ -186,7 +195,30 @@ def test_the_record_after_a_compacted_gap_is_named() -> None:
 
 
 def test_offsets_that_compaction_has_emptied_are_no_alarm() -> None:
-    assert Attached(b"").poll(30).ranks == []
+    attached = Attached(b"")
+    attached.cleanup_policy = "compact"
+    assert attached.poll(30).ranks == []
+    assert attached.model.groups["billing"].status is None
+
+
+def test_a_stalled_group_is_doubted_although_the_broker_does_not_return_its_records() -> None:
+    attached = Attached(b"").poll(30)
+    assert attached.ranks == [Rank.UNCERTAIN]
+    assert attached.model.groups["billing"].status.status == "stuck"
+    assert attached.keeper.gaps() == {"Fetch": "OFFSET_NOT_AVAILABLE"}
+
+
+def test_a_lag_is_unknown_until_the_end_of_the_partition_has_been_read(snapshot) -> None:
+    attached = Attached(batch(range(10)))
+    attached.end = -1
+    group = attached.poll(3).model.groups["billing"]
+    assert offset_lag_of(group.partitions.values()) == Lag(0, is_offset_lag=True, is_known=False)
+    assert not group.status.is_certain
+    assert [group_words(group), group.status.doubt] == snapshot
+    attached.end = 10
+    attached.poll()
+    assert offset_lag_of(group.partitions.values()) == Lag(7, is_offset_lag=True)
+    assert group.status.status == "stuck"
 
 
 def test_aborted_records_are_no_alarm() -> None:

@@ -13,7 +13,8 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import NOT_RUNNING
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.entities import GroupPartition, Partition, Topic
-from kafkalab.ui.model.listings.lags import Lag, application_lag
+from kafkalab.ui.model.core.lag import Lag
+from kafkalab.ui.model.listings.lags import application_lag
 from kafkalab.ui.model.listings.remembered import to_remember
 from kafkalab.ui.model.listings.tools import is_tool
 from kafkalab.ui.model.ranking.ranked_list import RankedList
@@ -68,7 +69,9 @@ def test_the_graph_has_its_edges_and_no_mark(model: ClusterModel) -> None:
 
 @pytest.mark.parametrize(("waiting", "expected"), [(0, None), (7, Lag(7, is_offset_lag=True))])
 def test_its_only_lag_is_what_waits_for_its_group(model: ClusterModel, waiting: int, expected: Lag | None) -> None:
-    model.groups["invoicing"].partitions[TopicPartition("orders", 0)] = GroupPartition("orders", 0, committed=3, lag=waiting)
+    model.groups["invoicing"].partitions[TopicPartition("orders", 0)] = GroupPartition(
+        "orders", 0, committed=3, sampled=(3, 3 + waiting), lag=waiting
+    )
     assert application_lag(model, model.applications[BILLING.name]) == expected
 
 
