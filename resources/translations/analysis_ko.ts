@@ -342,8 +342,8 @@
       <translation>아직 확신할 만큼 오래 관찰하지 않았습니다.</translation>
     </message>
     <message>
-      <source>KafkaLab may not read the topic, so these offsets may hold only transaction markers or aborted records.</source>
-      <translation>KafkaLab에 토픽 읽기 권한이 없습니다. 이 오프셋에는 트랜잭션 마커나 중단된 레코드만 있을 수도 있습니다.</translation>
+      <source>KafkaLab could not read these offsets, so they may hold only transaction markers or aborted records.</source>
+      <translation>KafkaLab이 이 오프셋을 읽지 못했습니다. 트랜잭션 마커나 중단된 레코드만 있을 수도 있습니다.</translation>
     </message>
     <message>
       <source>It has never committed there. Its handler may be blocked, or it may not commit at all.</source>
@@ -368,6 +368,10 @@
     <message>
       <source>It has no committed offsets, so KafkaLab cannot tell whether it processes its records.</source>
       <translation>커밋된 오프셋이 없어 KafkaLab은 레코드가 처리되고 있는지 알 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab has not been able to read where its partitions end, so its lag is unknown.</source>
+      <translation>KafkaLab이 파티션의 끝 오프셋을 읽지 못해 이 그룹의 랙을 알 수 없습니다.</translation>
     </message>
   </context>
   <context>

@@ -159,6 +159,10 @@
   <context>
     <name>kafkalab/client/sasl.py</name>
     <message>
+      <source>KafkaLab cannot run Java classes, so the callback handler {name} in {setting} is not supported.</source>
+      <translation>KafkaLab은 Java 클래스를 실행할 수 없으므로 {setting}의 콜백 핸들러 {name}을(를) 지원하지 않습니다.</translation>
+    </message>
+    <message>
       <source>Authentication with {address} failed: {reason}</source>
       <translation>{address} 인증에 실패했습니다: {reason}</translation>
     </message>

@@ -404,6 +404,10 @@
   <context>
     <name>kafkalab/copy/subjects.py</name>
     <message>
+      <source>The source registry does not list all of its subjects. A subject named after a topic and a record type may be left behind, unless a copied record uses it.</source>
+      <translation>원본 레지스트리가 서브젝트를 모두 나열하지 않습니다. 토픽과 레코드 타입의 이름을 딴 서브젝트는 복사되는 레코드가 사용하지 않으면 복사되지 않을 수 있습니다.</translation>
+    </message>
+    <message>
       <source>Subjects left behind ({count:,}): {subjects}. {reason}</source>
       <translation>복사되지 않는 서브젝트({count:,}개): {subjects}. {reason}</translation>
     </message>

@@ -1261,6 +1261,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/reading/batches.py</name>
+    <message>
+      <source>Offsets {first} to {last} could not be read, because their batch decompresses to more than {size} MiB.</source>
+      <translation>배치의 압축을 풀면 {size} MiB를 넘기 때문에 오프셋 {first}~{last}을(를) 읽지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Offsets {first} to {last} could not be read, because their batch is corrupt: {reason}</source>
+      <translation>배치가 손상되어 오프셋 {first}~{last}을(를) 읽지 못했습니다: {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/reading/committed.py</name>
     <message>
       <source>The transaction of {name} is committed, but its markers have not been written yet.</source>
@@ -1288,12 +1299,24 @@
       <translation>리더가 없습니다. 이 파티션의 브로커 중 하나를 시작하세요.</translation>
     </message>
     <message>
+      <source>Partition {partition} was not read completely: {reason}</source>
+      <translation>파티션 {partition}을(를) 끝까지 읽지 못했습니다: {reason}</translation>
+    </message>
+    <message>
       <source>The new leader of {partition} cannot tell where the readable log ends until enough replicas are in sync (min.insync.replicas).</source>
       <translation>{partition}의 새 리더는 동기화된 레플리카가 충분해질 때까지(min.insync.replicas) 읽을 수 있는 로그의 끝을 알 수 없습니다.</translation>
     </message>
     <message>
       <source>The next batch could not be fetched because this client is throttled by a quota (consumer_byte_rate).</source>
       <translation>다음 배치가 이 클라이언트의 쿼터(consumer_byte_rate)를 넘습니다.</translation>
+    </message>
+    <message>
+      <source>Offsets {first} to {last} could not be read, because the broker returned no records. Its tiered storage may be slow or unavailable.</source>
+      <translation>브로커가 레코드를 반환하지 않아 오프셋 {first}~{last}을(를) 읽지 못했습니다. 계층 스토리지가 느리거나 사용할 수 없는 상태일 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The broker has not returned the records of {partition} yet. They may be in tiered storage.</source>
+      <translation>브로커가 아직 {partition}의 레코드를 반환하지 않았습니다. 레코드가 계층 스토리지에 있을 수 있습니다.</translation>
     </message>
     <message>
       <source>The log is corrupt at offset {offset}, or uses a format from before Kafka 0.11.</source>
@@ -1428,13 +1451,6 @@
     <message>
       <source>Unknown field “{name}”. Did you mean {nearest}? To search for text, put it in quotes: {text}</source>
       <translation>알 수 없는 필드입니다: “{name}”. {nearest} 필드를 찾으시나요? 텍스트를 검색하려면 따옴표로 묶으세요: {text}</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/records/sources.py</name>
-    <message>
-      <source>Partition {partition} was not read completely: {reason}</source>
-      <translation>파티션 {partition}을(를) 끝까지 읽지 못했습니다: {reason}</translation>
     </message>
   </context>
   <context>
@@ -2570,12 +2586,12 @@
       <translation>Kafka가 기록한 제어 레코드입니다. 컨슈머에는 전달되지 않습니다.</translation>
     </message>
     <message>
-      <source>corrupt batch</source>
-      <translation>손상된 배치</translation>
+      <source>unreadable batch</source>
+      <translation>읽을 수 없는 배치</translation>
     </message>
     <message>
-      <source>The batch is corrupt, and its records cannot be read.</source>
-      <translation>배치가 손상되어 레코드를 읽을 수 없습니다.</translation>
+      <source>The batch is corrupt or too large, so its records cannot be read.</source>
+      <translation>배치가 손상되었거나 너무 커서 레코드를 읽을 수 없습니다.</translation>
     </message>
     <message>
       <source>Other partitions in which this key has a value: {partitions}</source>

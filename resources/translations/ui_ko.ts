@@ -2366,6 +2366,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/core/lag.py</name>
+    <message>
+      <source>unknown</source>
+      <translation>알 수 없음</translation>
+    </message>
+    <message>
+      <source>offset lag {lag}</source>
+      <translation>오프셋 랙 {lag}</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/core/links.py</name>
     <message>
       <source>cluster</source>
@@ -3461,21 +3476,6 @@
     <message>
       <source>steady</source>
       <translation>일정함</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/model/listings/lags.py</name>
-    <message>
-      <source>unknown</source>
-      <translation>알 수 없음</translation>
-    </message>
-    <message>
-      <source>offset lag {lag}</source>
-      <translation>오프셋 랙 {lag}</translation>
-    </message>
-    <message>
-      <source>lag {lag}</source>
-      <translation>랙 {lag}</translation>
     </message>
   </context>
   <context>
@@ -4841,10 +4841,6 @@
   </context>
   <context>
     <name>kafkalab/ui/model/state/groups.py</name>
-    <message>
-      <source>offset lag {lag}</source>
-      <translation>오프셋 랙 {lag}</translation>
-    </message>
     <message>
       <source>{name} assignor</source>
       <translation>{name} 할당 전략</translation>
