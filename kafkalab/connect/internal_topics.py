@@ -8,10 +8,11 @@ from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import Final
 
+from kafkalab.analysis.connect_records import Store, store_of
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError
 from kafkalab.client.offsets import LATEST, list_offsets
-from kafkalab.connect.replay import ConnectReplay, Store, store_of
+from kafkalab.connect.replay import ConnectReplay
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.reading.cursor import Cursor
 from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, FetchedLogs, PartitionUnavailable
@@ -95,7 +96,7 @@ class TopicFinder:
             for record in tail.new_records(READ_BYTES_MAX if self._stores.get(name) is Store.STATUSES else SAMPLE_BYTES):
                 if name not in self._stores and record.value is None:
                     continue
-                if (store := self._stores.setdefault(name, store_of(record))) is None:
+                if (store := self._stores.setdefault(name, store_of(record.key, record.value))) is None:
                     return
                 replay.replay(store, record)
 

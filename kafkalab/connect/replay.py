@@ -5,15 +5,14 @@ Records in any other format are skipped.
 """
 
 import json
-import re
 from collections import defaultdict, deque
 from collections.abc import Mapping
 from contextlib import suppress
-from enum import StrEnum
 from typing import Any, Final, NamedTuple
 
 import msgspec
 
+from kafkalab.analysis.connect_records import CONFIG_KEY, MALFORMED, STATUS_KEY, Store, read_offset_key
 from kafkalab.connect.connectors import UNASSIGNED, Connector, RunStatus
 from kafkalab.connect.masking import PLUGIN_SETTING, PasswordMasker
 from kafkalab.connect.rest import as_json
@@ -25,20 +24,6 @@ CHANGES_KEPT: Final = 500
 changes.
 """
 DETAIL_LENGTH_MAX: Final = 2_000
-_CONFIG_KEY: Final = re.compile(r"(connector|target-state|commit|restart-connector|task)-(.+)|session-key", re.DOTALL)
-_STATUS_KEY: Final = re.compile(r"status-(?:connector-(.+)|task-(.+)-(\d{1,9})|topic-([^:]+):connector-(.+))", re.DOTALL)
-_MALFORMED: Final = (ValueError, OverflowError, TypeError, KeyError, AttributeError, RecursionError, msgspec.DecodeError)
-
-
-class Store(StrEnum):
-    """Identifies one of Connect's internal topics. The enum value is the suffix of the client id that workers use to access the topic.
-
-    The config topic is listed first, because its records determine which passwords must be masked.
-    """
-
-    CONFIGS = "configs"
-    STATUSES = "statuses"
-    OFFSETS = "offsets"
 
 
 class ConnectChange(NamedTuple):
@@ -64,25 +49,6 @@ class _Kept(NamedTuple):
     """
 
 
-def store_of(record: ListedRecord) -> Store | None:
-    """Determine from a record's format which internal topic it belongs to."""
-    key = (record.key or b"").decode(errors="replace")
-    with suppress(*_MALFORMED):
-        if _STATUS_KEY.fullmatch(key):
-            return Store.STATUSES
-        if _CONFIG_KEY.fullmatch(key):
-            fields = json.loads(record.value or b"{}").keys()
-            return Store.CONFIGS if fields & {"properties", "algorithm", "tasks", "state", "include-tasks"} else None
-        _source_partition(key)
-        return Store.OFFSETS
-    return None
-
-
-def _source_partition(key: str) -> tuple[str, str]:
-    name, partition = msgspec.json.decode(key, type=tuple[str, dict[str, Any] | None])
-    return name, as_json(partition)
-
-
 class ConnectReplay:
     """The Kafka Connect state, rebuilt by replaying records. Passwords are held in plain text, and only :meth:`history` masks them."""
 
@@ -102,7 +68,7 @@ class ConnectReplay:
         """Apply the next record from one of Connect's internal topics."""
         apply = {Store.CONFIGS: self._config, Store.STATUSES: self._apply_status, Store.OFFSETS: self._apply_offset}[store]
         place = ConnectChange(record.timestamp_ms, record.topic, record.partition, record.offset, "", "")
-        with suppress(*_MALFORMED):
+        with suppress(*MALFORMED):
             if kept := apply((record.key or b"").decode(), None if record.value is None else json.loads(record.value), place):
                 self._kept[store].append(kept)
                 self.names.add(kept.change.connector)
@@ -112,7 +78,7 @@ class ConnectReplay:
 
         Task configs are not stored, because they duplicate the connector config. The session key is not stored, because it is secret.
         """
-        found = _CONFIG_KEY.fullmatch(key)
+        found = CONFIG_KEY.fullmatch(key)
         kind, name = found.groups() if found else ("", "")
         place = place._replace(connector=name)
         if kind == "connector":
@@ -139,7 +105,7 @@ class ConnectReplay:
         return _Kept(place._replace(what=what), now.get(PLUGIN_SETTING, ""), changed)
 
     def _apply_status(self, key: str, value: Any, place: ConnectChange) -> _Kept | None:
-        if (found := _STATUS_KEY.fullmatch(key)) is None:
+        if (found := STATUS_KEY.fullmatch(key)) is None:
             return None
         name, task, topic = found[1] or found[2] or found[5], int(found[3] or -1), found[4]
         if topic:
@@ -158,7 +124,8 @@ class ConnectReplay:
         return _Kept(place._replace(connector=name, task=task, what=status.state, detail=detail))
 
     def _apply_offset(self, key: str, value: Any, place: ConnectChange) -> _Kept:
-        name, partition = _source_partition(key)
+        name, fields = read_offset_key(key)
+        partition = as_json(fields)
         if value is None:
             self._offsets[name].pop(partition, None)
             return _Kept(place._replace(connector=name, what=translatable("offset reset"), detail=partition))

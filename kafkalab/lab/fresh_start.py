@@ -21,6 +21,7 @@ from kafkalab.lab.admin import AdminClient
 from kafkalab.lab.commands.fresh_start import topics_to_empty, tracks_offsets
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.interface import ClusterInterface
+from kafkalab.lab.kept_topics import find_kept_topics
 from kafkalab.lab.overrides_file import Owner
 from kafkalab.lab.plan.layout import BROKER
 
@@ -97,8 +98,9 @@ class FreshStart:
             partitions = [TopicPartition(name, state.partition) for name in topics for state in topics[name].partitions]
             # Query the internal topics too. A coordinator without a leader would hide its groups and transactions.
             logs = log_ranges(client, partitions)
-        emptied = set(topics_to_empty(topics))
         with self._admin.task(_WHAT, self._timeout_s) as client:
+            emptied = set(topics_to_empty(topics))
+            emptied -= find_kept_topics(client, emptied).names
             return _Contents(
                 logs={partition: log for partition, log in logs.items() if partition.topic in emptied},
                 groups=[group for group in list_groups(client) if tracks_offsets(group.protocol)],

@@ -22,7 +22,7 @@ def connector_topics(names: Collection[str]) -> set[str]:
 
 
 def topics_to_empty(names: Collection[str]) -> list[str]:
-    """Return the topics whose records are data. The others hold schemas, connectors or the cluster's own state."""
+    """Return the topics that may hold data, by their names. The others hold schemas, connectors or the cluster's own state."""
     kept = {*INTERNAL_TOPICS, _SCHEMAS_TOPIC, *connector_topics(names)}
     return sorted(name for name in names if name not in kept and not name.startswith(_OWN_PREFIX))
 

@@ -5,8 +5,9 @@ from collections.abc import Iterable
 
 import pytest
 
+from kafkalab.analysis.connect_records import Store, store_of
 from kafkalab.connect.masking import PasswordMasker
-from kafkalab.connect.replay import ConnectReplay, Store, store_of
+from kafkalab.connect.replay import ConnectReplay
 from kafkalab.engine.common.passwords import MASK
 from kafkalab.records.record import ListedRecord
 from tests.support.fakes.connect_worker import PASSWORDS, RECORDS
@@ -57,5 +58,6 @@ def test_records_of_another_form_are_skipped(value: str) -> None:
 
 
 def test_the_topic_type_is_detected_from_any_of_its_records() -> None:
-    assert all(store_of(listed(topic, key, value)) is STORES[topic] for topic, key, value in RECORDS if value is not None)
-    assert store_of(listed("todo", "task-17", '{"title": "paint"}')) is None
+    records = [listed(topic, key, value) for topic, key, value in RECORDS if value is not None]
+    assert all(store_of(record.key, record.value) is STORES[record.topic] for record in records)
+    assert store_of(b"task-17", b'{"title": "paint"}') is None

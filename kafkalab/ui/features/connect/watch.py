@@ -136,9 +136,9 @@ class ConnectWatch(QObject):
 
         def work(job: Job) -> ConnectState:
             # Import these modules in the background job, because importing them in the Qt thread would stall the UI.
+            from kafkalab.analysis.connect_records import Store
             from kafkalab.client.client import KafkaClient
             from kafkalab.client.metadata import parse_bootstrap_servers
-            from kafkalab.connect.replay import Store
             from kafkalab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 
             if followed.watcher is None:

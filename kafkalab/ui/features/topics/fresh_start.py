@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.lab.commands.fresh_start import connector_topics, topics_to_empty, tracks_offsets
+from kafkalab.lab.kept_topics import KeptTopics, find_kept_topics
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
@@ -13,6 +14,7 @@ from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.states import NodeState
 from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.shell.changes.members import RemoveMembersButton, advice_for, is_connected
+from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.changes.restart_offer import EmptyGroupDialog
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import join_names, short_name
@@ -41,6 +43,15 @@ class FreshStartDialog(EmptyGroupDialog):
         self.body.addWidget(self.restart)
         self.body.addLayout(hbox((self.obstacle, 1), self.remove_button))
         context.changed.connect(self._follow_cluster)
+        self._kept = KeptTopics()
+        compacted = [name for name in topics_to_empty(context.cluster.topics) if context.cluster.topics[name].is_compacted]
+        if compacted:
+            # If this fails, the dialog lists too much. The command looks for itself.
+            Query(context, self, str).ask(lambda client: find_kept_topics(client, compacted), self._show_kept)
+
+    def _show_kept(self, kept: KeptTopics) -> None:
+        self._kept = kept
+        self.check()
 
     def tab_order(self) -> list[QWidget]:
         return [*super().tab_order(), self.restart]
@@ -53,7 +64,7 @@ class FreshStartDialog(EmptyGroupDialog):
 
     def check(self) -> None:
         cluster = self._context.cluster
-        self.effect.setText(_losses(cluster))
+        self.effect.setText(_losses(cluster, self._kept))
         self.remarks.setText("\n".join(self._remarks()))
         self.remarks.setVisible(bool(self.remarks.text()))
         if not self.is_running:
@@ -77,7 +88,7 @@ class FreshStartDialog(EmptyGroupDialog):
             remarks.append(tr("The demo traffic will be stopped."))
         if context.services.programs.roster.is_busy:
             remarks.append(tr("The built-in clients will be stopped."))
-        if kept := connector_topics(context.cluster.topics):
+        if kept := connector_topics(context.cluster.topics) | self._kept.of_connectors:
             remarks.append(tr("Connectors are kept, with the records in {topics}.").format(topics=_listed(sorted(kept))))
         return remarks
 
@@ -142,9 +153,10 @@ def _groups(cluster: ClusterModel) -> list[Group]:
     return [group for group in cluster.groups.values() if tracks_offsets(group.protocol_type)]
 
 
-def _losses(cluster: ClusterModel) -> str:
+def _losses(cluster: ClusterModel, kept: KeptTopics) -> str:
     """List what will be destroyed, one kind per line."""
-    counts = {name: count_records(cluster.topics[name], may_be_compacted=False) for name in topics_to_empty(cluster.topics)}
+    emptied = [name for name in topics_to_empty(cluster.topics) if name not in kept.names]
+    counts = {name: count_records(cluster.topics[name], may_be_compacted=False) for name in emptied}
     filled = {name: count for name, count in counts.items() if count.records > 0}
     lines = []
     if filled:

@@ -79,6 +79,24 @@ def test_records_and_groups_are_deleted_and_topics_stay_as_they_were(lab: Lab) -
 
 
 @pytest.mark.integration
+def test_connectors_and_schemas_are_kept_in_topics_of_any_name(lab: Lab) -> None:
+    records = {
+        "etl.cfg": ("connector-pg", '{"properties": {"name": "pg"}}'),
+        "etl.health": ("status-task-pg-0", '{"state": "RUNNING"}'),
+        "etl.positions": ('["pg", {"table": "orders"}]', '{"lsn": 7}'),
+        "avro": ('{"keytype":"NOOP","magic":0}', ""),
+        "chores": ("task-17", '{"title": "paint"}'),
+    }
+    for topic, (key, value) in records.items():
+        lab.create_topic(topic, 2, 1, {"cleanup.policy": "compact"})
+        lab.produce(topic, value.encode(), key=key.encode(), partition=1)
+    lab.delete_all_records()
+    assert {topic for topic in records if stored(lab, topic)} == {"etl.cfg", "etl.health", "avro"}
+    for topic in records:
+        lab.delete_topic(topic)
+
+
+@pytest.mark.integration
 def test_the_ledger_counts_only_later_records(lab: Lab) -> None:
     lab.delete_all_records()
     lab.produce("orders", "third")
