@@ -55,7 +55,10 @@ def find_candidate(client: KafkaClient, record: ListedRecord) -> Candidate | Non
 
 
 def find_copies(client: KafkaClient, target: TopicPartition, wanted: Collection[KeyAndValue]) -> dict[KeyAndValue, ListedRecord]:
-    """Return the latest record with each key and value, as far as the end of a partition has one."""
+    """Return the latest record with each key and value, as far as the end of a partition has one.
+
+    :raises ClientError: if that end cannot be read.
+    """
     logs = FetchedLogs(client, target.topic)
     readable = logs.ranges(target.partition)[target.partition] or range(0)
     scan = Scan(logs, {target.partition: readable[-COPY_OFFSETS_MAX:]}, None, backwards=True)
@@ -65,6 +68,8 @@ def find_copies(client: KafkaClient, target: TopicPartition, wanted: Collection[
             break
         if record is not None and record.is_data and record.standing is not Standing.ABORTED and (record.key, record.value) in wanted:
             found.setdefault((record.key, record.value), record)
+    for reason in scan.problems.values():
+        raise PartitionUnavailable(INCOMPLETE.format(partition=target, reason=reason))
     return found
 
 

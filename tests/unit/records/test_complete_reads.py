@@ -24,7 +24,7 @@ from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.search.filters import Filter
 from kafkalab.records.tracing.coverage import ClusterCoverage
-from kafkalab.records.writing.lookups import find_candidate
+from kafkalab.records.writing.lookups import find_candidate, find_copies
 from kafkalab.testing.audit.output_reader import OutputReader
 from tests.support.fakes.tiered_client import TOPIC, TieredClient
 
@@ -193,6 +193,12 @@ def test_an_original_in_such_a_batch_is_not_taken_for_gone(inflating: TieredClie
     with pytest.raises(ClientError) as raised:
         find_candidate(inflating, letter)
     assert named_offsets(raised.value) == range(2, 5)
+
+
+def test_a_search_for_earlier_copies_names_what_it_could_not_read() -> None:
+    with pytest.raises(ClientError) as raised:
+        find_copies(TieredClient(singles(25), local_start=25), TopicPartition(TOPIC, 0), [(None, b"v")])
+    assert named_offsets(raised.value) == range(25)
 
 
 def test_a_count_of_errors_without_such_a_batch_is_incomplete(inflating: TieredClient, monkeypatch: pytest.MonkeyPatch) -> None:
