@@ -88,6 +88,7 @@ class Matcher:
     """Matches one partition's connections to the groups in ``groups``.
 
     :param on_fetched: receives each matched fetch with its group, and whether it is the first fetch of a new consumer.
+    :param on_waiting: receives the empty range at which a group's consumer waits for records.
     :param on_ambiguous: receives each group whose fetches cannot be told from those of another group.
     """
 
@@ -96,11 +97,13 @@ class Matcher:
         lineage: Lineage,
         groups: Mapping[str, GroupProgress],
         on_fetched: Callable[[str, Given, bool], None],
+        on_waiting: Callable[[str, Given], None],
         on_ambiguous: Callable[[str], None],
     ) -> None:
         self._lineage = lineage
         self._groups = groups
         self._on_fetched = on_fetched
+        self._on_waiting = on_waiting
         self._on_ambiguous = on_ambiguous
         self._lookups: dict[tuple[_Client, str, bool], _Lookup] = {}
         """Recent lookups of committed offsets, keyed by (client, group, is_latest).
@@ -143,6 +146,7 @@ class Matcher:
         if given.start_offset == given.end_offset:
             if not waiting:
                 self._hold_lookup(reader)
+                self._note_waiting(reader)
         elif not waiting:
             is_new_consumer = self._match_by_lookup(reader, given)
             if reader.groups or self._match_by_position(reader, given):
@@ -173,6 +177,7 @@ class Matcher:
                         self._count(reader, given, is_new_consumer=not index)
             elif not reader.groups:
                 self._hold_lookup(reader)
+                self._note_waiting(reader)
         for connection, reader in list(self._readers.items()):
             rivals = () if reader.groups or not reader.is_fetching else self._readers.values()
             taken = {
@@ -210,6 +215,10 @@ class Matcher:
     def _count(self, reader: _Reader, given: Given, *, is_new_consumer: bool) -> None:
         if len(reader.groups) == 1:
             self._on_fetched(reader.groups[0], given, is_new_consumer)
+
+    def _note_waiting(self, reader: _Reader) -> None:
+        if len(reader.groups) == 1 and reader.start.start_offset == reader.start.end_offset:
+            self._on_waiting(reader.groups[0], reader.start)
 
     def _fitting_lookups(self, reader: _Reader, given: Given) -> list[_Lookup]:
         asked = [

@@ -116,7 +116,7 @@ class GroupProgress:
     def gave(self, given: Given, *, is_new_consumer: bool) -> None:
         """Record the offsets that the group's fetches returned."""
         start, end = given.start_offset, min(given.end_offset, self._lineage.common_end(given.leader_epoch))
-        step = LedgerStep(given.at_ms, given.connection[0], given.leader_epoch, start, given.client_id, given.application)
+        step = _step_of(given)
         self._is_shared = bool(given.share_group)
         cause: LedgerCause = "not_accepted" if self._is_shared else "new_consumer" if is_new_consumer else "seek"
         if start > self._position >= 0:
@@ -132,6 +132,14 @@ class GroupProgress:
             self._first_offset = start if self._first_offset < 0 else min(self._first_offset, start)
             self._position = max(self._position, end) if self._is_shared else end
             self._add(start, end)
+
+    def waits_at(self, given: Given) -> None:
+        """Record where the group's consumer fetches without getting records, as it does after a reset to the end of the log."""
+        is_outdated = self.last_given is not None and given.order_ms < self.last_given.order_ms
+        if given.start_offset > self._position >= 0 and not is_outdated and not self._is_shared:
+            self._jumps[given.start_offset] = self._explain_jump(given.start_offset, _step_of(given))
+            self._position = given.start_offset
+            self._trim_jumps()
 
     def truncate(self, offset: int) -> None:
         """Handle a log truncation: offsets from ``offset`` onward will be reused for other records."""
@@ -252,6 +260,9 @@ class GroupProgress:
             self._first_offset = first_offset
             self._given = self._given[1:]
             self.limits |= {"bounds"}
+        self._trim_jumps()
+
+    def _trim_jumps(self) -> None:
         if len(self._jumps) > RANGES_MAX:
             del self._jumps[next(iter(self._jumps))]
 
@@ -259,3 +270,7 @@ class GroupProgress:
         self, kind: LedgerKind, start: int, end: int, records: int, cause: LedgerCause, step: LedgerStep, other: LedgerStep, last_ms: float
     ) -> LedgerEntry:
         return LedgerEntry(kind, self._place.topic, self._place.partition, start, end, records, cause, step, other, last_ms, self.group)
+
+
+def _step_of(given: Given) -> LedgerStep:
+    return LedgerStep(given.at_ms, given.connection[0], given.leader_epoch, given.start_offset, given.client_id, given.application)

@@ -35,7 +35,7 @@ class PartitionReaders:
         """The ledger entries, keyed by group. Groups without entries are omitted."""
         self._settled_start = self._settled_end = 0
         """The log start and end offsets at the time when the per-group counts were last updated."""
-        self.matcher = Matcher(lineage, self._groups, self._count, self._mark_ambiguous)
+        self.matcher = Matcher(lineage, self._groups, self._count, self._note_waiting, self._mark_ambiguous)
 
     def take(self, fact: Given | GroupOffset, left: Mapping[ConnectionId, float]) -> None:
         """Process one item from a broker's ledger report. Items must be passed in chronological order.
@@ -166,6 +166,11 @@ class PartitionReaders:
         if (progress := self._groups.get(group)) is not None:
             progress.gave(given, is_new_consumer=is_new_consumer)
             self.visit_log.fetched(group, given)
+            self._changed[group] = None
+
+    def _note_waiting(self, group: str, given: Given) -> None:
+        if (progress := self._groups.get(group)) is not None and given.start_offset <= self.log_end:
+            progress.waits_at(given)
             self._changed[group] = None
 
     def _mark_ambiguous(self, group: str) -> None:

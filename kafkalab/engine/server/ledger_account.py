@@ -158,8 +158,8 @@ class LedgerAccount:
         self._fetches: list[_Fetched] = []
         self._fetch_count = 0
         self._fetching_ms = 0.0
-        self._reading: set[tuple[str, int]] = set()
-        """The partitions that the connection is reported to be fetching from."""
+        self._reading: dict[tuple[str, int], int] = {}
+        """The partitions that the connection is reported to be fetching from, each with the offset that it is reported to have reached."""
         self._has_asked = False
         self._has_failed = False
         self._is_closed = False
@@ -540,7 +540,10 @@ class LedgerAccount:
             self._report_run(partition, run)
 
     def _collect_reading(self, now_ms: float, *, is_over: bool) -> None:
-        """Report the changes in which partitions the connection fetches from. Idle consumers are known only from these reports."""
+        """Report the changes in which partitions the connection fetches from, and its jumps past records that it has not received.
+
+        Idle consumers are known only from these reports.
+        """
         connection, draft = self._connection, self._draft
         count = sum(count for (key, _), count in self._stats.apis.items() if key == _FETCH)
         if not count or connection.client_id.startswith(OWN_CLIENT_PREFIXES):
@@ -550,17 +553,29 @@ class LedgerAccount:
         if is_over or self._fetching_ms < now_ms - FETCH_PAUSE_MS:
             if is_over or self._reading:
                 draft.stopped.append((self._id, is_over))
-            self._reading = set()
+            self._reading = {}
             return
         offsets = {item.key: item.fetch_offset for item in self._stats.reads}
         at_ms = now_ms + draft.wall_offset_ms()
-        for key in offsets.keys() - self._reading:
-            if key[0] not in INTERNAL_TOPICS and (place := draft.place(*key)) is not None:
-                facts = (place, connection.client_id, -1, offsets[key], offsets[key], offsets[key], at_ms, at_ms)
+        for key, offset in offsets.items():
+            reached = self._reading.get(key)
+            if reached is not None and not self._has_jumped(key, reached, offset):
+                offsets[key] = reached
+            elif key[0] not in INTERNAL_TOPICS and (place := draft.place(*key)) is not None:
+                facts = (place, connection.client_id, -1, offset, offset, offset, at_ms, at_ms)
                 draft.started.append(Given(connection.last_active_ms, self._id, *facts, **self._identity._asdict()))
-        self._reading = set(offsets)
+        self._reading = offsets
+
+    def _has_jumped(self, key: tuple[str, int], reached: int, offset: int) -> bool:
+        """Whether a consumer has moved to a valid offset, either forward or back from beyond the end of the log."""
+        if offset == reached or (partition := self._draft.partition(key)) is None:
+            return False
+        end = partition.log.log_end_offset
+        return offset <= end and not offset < reached <= end
 
     def _report_run(self, partition: HostedPartition, run: _ReadRun) -> None:
+        if partition.topic_partition in self._reading:
+            self._reading[partition.topic_partition] = run.end
         client_id, wall_offset_ms = self._connection.client_id, self._draft.wall_offset_ms()
         facts = (place_of(partition), client_id, run.leader_epoch, run.start, run.end, run.last_start)
         times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)

@@ -182,7 +182,7 @@ class NodeReport(NamedTuple):
     """True if some of the broker's activity will never be reported."""
     rejections: Sequence[Rejection] = ()
     started: Sequence[Given] = ()
-    """An empty range for each partition that a connection has started to fetch from, whether or not it has received records."""
+    """An empty range for each partition that a connection has started to fetch from, and for each jump to another offset."""
     stopped: Sequence[tuple[ConnectionId, bool]] = ()
     """The connections that have stopped fetching, and whether each is closed."""
     given_internal: Sequence[Given] = ()

@@ -169,6 +169,23 @@ def test_a_group_fetches_again_after_a_crash_and_skips_by_reset_and_deletion(lab
     assert (counts.groups[topic].fetched_again.ranges, counts.groups[topic].skipped, counts.lost) == ({0: (range(6, 10),)}, 5, 0)
 
 
+def test_a_running_consumer_that_resets_to_the_end_skips_at_once(lab: Lab, topic: str) -> None:
+    send(lab, topic, 2)
+    read(lab, topic, topic, commit=1)
+    config = {"bootstrap.servers": lab.bootstrap_servers, "group.id": topic, "auto.offset.reset": "latest", "enable.auto.commit": False}
+    with closing(confluent.Consumer(config | {"fetch.wait.max.ms": 10, "log_level": 0})) as consumer:
+        consumer.assign([confluent.TopicPartition(topic, 0)])
+        assert len(consumer.consume(1, 120)) == 1
+        wait_for(lambda: lab.ledger(topic).groups[topic].fetched_again, "the report of its fetch")
+        lab.add_rule("Fetch", topic=topic, error="OFFSET_NOT_AVAILABLE")
+        wait_for(lambda: lab.rules()[0].hits, "a rejected fetch")
+        send(lab, topic, 6)
+        lab.delete_records({f"{topic}-0": 4})
+        lab.clear_rules()
+        wait_for(lambda: consumer.poll(0) is None and lab.ledger(topic).groups[topic].skipped > 2, "the reset")
+    assert lab.ledger(topic).groups[topic].skipped.ranges == {0: (range(2, 8),)}
+
+
 def test_transaction_markers_are_no_records(lab: Lab, topic: str) -> None:
     producer = confluent.Producer({"bootstrap.servers": lab.bootstrap_servers, "transactional.id": topic, "log_level": 0})
     producer.init_transactions(120)

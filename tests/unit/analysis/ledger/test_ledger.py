@@ -72,6 +72,10 @@ class Brokers:
         at_ms = self.now_ms if at_ms is None else at_ms
         self.report(given=[Given(at_ms, (1, connection, 0.0), PLACE, client, epoch, start, end, start, at_ms, at_ms, **more)])
 
+    def wait_at(self, offset: int, *, client: str = "app", at_ms: float | None = None) -> None:
+        at_ms = self.now_ms if at_ms is None else at_ms
+        self.report(started=[Given(at_ms, (1, 1, 0.0), PLACE, client, -1, offset, offset, offset, at_ms, at_ms)])
+
     def summary(self) -> tuple[int, ...]:
         counts = self.counts
         return counts.acknowledged, counts.lost, counts.duplicated, counts.reordered, counts.in_doubt
@@ -570,6 +574,40 @@ def test_records_that_are_deleted_first_are_skipped(brokers: Brokers) -> None:
     brokers.lead(1, 0, [(0, 25)], 30, start=25)
     brokers.give(25, 30)
     assert [(entry.records, entry.cause) for entry in brokers.counts.groups["billing"].skipped.entries] == [(15, "deleted")]
+
+
+@pytest.mark.parametrize(("log_start", "cause"), [(0, "seek"), (25, "deleted")])
+@pytest.mark.parametrize("offsets", [[40], [12, 40]], ids=["seen after the jump", "seen before it too"])
+def test_a_jump_to_the_end_counts_before_another_record_arrives(brokers, log_start, cause, offsets):
+    brokers.write(0, 40)
+    brokers.ask(12)
+    brokers.lead(1, 0, [(0, log_start)], 40, start=log_start)
+    for offset in offsets:
+        brokers.wait_at(offset)
+    (entry,) = brokers.counts.groups["billing"].skipped.entries
+    assert (entry.start_offset, entry.records, entry.cause) == (12, 28, cause)
+    brokers.write(40, 41)
+    brokers.give(40, 41)
+    assert brokers.counts.groups["billing"].skipped.entries == (entry,)
+
+
+def test_a_jump_counts_if_the_coordinator_reports_after_the_leader(brokers):
+    brokers.write(0, 40)
+    brokers.wait_at(40, at_ms=50)
+    brokers.ask(12)
+    assert brokers.group() == (0, 28)
+
+
+@pytest.mark.parametrize(
+    ("committed", "offset", "client"),
+    [(-1, 40, "app"), (12, 99, "app"), (12, 40, "viewer")],
+    ids=["a new group", "beyond the end", "another client"],
+)
+def test_other_waits_skip_nothing(brokers, committed, offset, client):
+    brokers.write(0, 40)
+    brokers.ask(committed)
+    brokers.wait_at(offset, client=client)
+    assert not any(group.skipped for group in brokers.counts.groups.values())
 
 
 def test_a_consumer_that_only_commits_is_found_by_its_commit(brokers: Brokers) -> None:

@@ -103,7 +103,7 @@ def test_a_connection_is_matched_by_a_commit_that_follows_its_close() -> None:
 
 def test_the_lookups_of_a_groups_former_clients_are_dropped() -> None:
     groups: dict[str, GroupProgress] = {"billing": GroupProgress("billing", PLACE, Lineage(), Markers())}
-    matcher = Matcher(Lineage(), groups, Mock(), Mock())
+    matcher = Matcher(Lineage(), groups, Mock(), Mock(), Mock())
     runs = [GroupOffset(run * 50_000.0, (2, run, 0.0), PLACE, f"run-{run}", "billing", 0, False, 0) for run in range(6)]
     groups["billing"].gave(Given(0, (1, 0, 0.0), PLACE, "run-1", 0, 0, 1, 0, 0, 0), is_new_consumer=True)
     for fact in runs:
