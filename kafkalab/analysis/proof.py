@@ -6,7 +6,7 @@ Two claims need proof separately: that an exception ended the process, and that 
 from typing import Final
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition, StackSample
+from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 
 MAY_BE_CAUSE: Final = translatable("It may be the cause.")
 MAY_HAVE_CAUSED: Final = translatable("may have caused {exception}")
@@ -51,6 +51,14 @@ def how_to_prove(*, may_be_python: bool, has_python_hook: bool) -> str:
 
 def place_of(position: RecordPosition) -> str:
     return translatable("offset {offset} of {partition}").format(offset=position.offset, partition=f"{position.topic}-{position.partition}")
+
+
+def range_words(records: OffsetRange) -> str:
+    """Return a text such as ``offsets 4-9 of orders-0``."""
+    if records.end_offset - records.start_offset == 1:
+        return place_of(RecordPosition(records.topic, records.partition, records.start_offset))
+    text = translatable("offsets {first}-{last} of {partition}")
+    return text.format(first=records.start_offset, last=records.end_offset - 1, partition=f"{records.topic}-{records.partition}")
 
 
 def proof_sentence(evidence: str, record: RecordPosition, quote: str) -> str:

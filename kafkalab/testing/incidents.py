@@ -1,12 +1,14 @@
 """Words an application's crash or hang as one entry, with the cause first."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.state import FAILURE_STATUSES
 from kafkalab.analysis.explanations import explains
-from kafkalab.analysis.proof import how_to_prove, place_of, proven_record
+from kafkalab.analysis.proof import how_to_prove, place_of, proven_record, range_words
 from kafkalab.analysis.ranking import last_exit_status
+from kafkalab.analysis.restart_skips import committed_in, skip_sentence
 from kafkalab.engine.common.texts import abridged
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
@@ -14,6 +16,7 @@ from kafkalab.engine.telemetry.findings import Finding
 
 MESSAGE_LENGTH_MAX: Final = 200
 RANGES_TOLD_MAX: Final = 3
+_NO_OFFSET: Final = "Where the group has no offset, auto.offset.reset decides whether a restart reads these records again or skips them."
 
 
 class Incident(NamedTuple):
@@ -34,7 +37,7 @@ def incident_of(summary: ApplicationSummary, findings: Sequence[Finding]) -> Inc
     records = _records(evidence, [finding for finding in merged if finding.is_about_record])
     place = _received(records) if record is None else _at_record(summary, evidence, record)
     heading = " ".join(filter(None, (summary.key, _what_happened(summary, evidence), place)))
-    fate = "" if record is None else _fate(summary, record)
+    fate = _fate(summary, records, record)
     if isinstance(evidence, StackSample):
         details = [_stack_line(evidence), fate]
     else:
@@ -99,17 +102,11 @@ def _at_record(summary: ApplicationSummary, evidence: ExceptionSummary | StackSa
 def _received(records: Sequence[OffsetRange]) -> str:
     if not records:
         return ""
-    places = [_offsets(each) for each in records[:RANGES_TOLD_MAX]]
+    places = [range_words(each) for each in records[:RANGES_TOLD_MAX]]
     if len(records) > RANGES_TOLD_MAX:
         places.append("records of other partitions")
     *others, last = places
     return "after it received " + (f"{', '.join(others)} and {last}" if others else last)
-
-
-def _offsets(records: OffsetRange) -> str:
-    last = records.end_offset - 1
-    offsets = f"offset {last}" if records.start_offset == last else f"offsets {records.start_offset}-{last}"
-    return f"{offsets} of {records.topic}-{records.partition}"
 
 
 def _stack_line(sample: StackSample) -> str:
@@ -134,12 +131,16 @@ def _clue(exception: ExceptionSummary) -> str:
     return exception.clue if exception.fetched or exception.record or exception.latest.wrapper else exception.explanation
 
 
-def _fate(summary: ApplicationSummary, record: RecordPosition) -> str:
-    """Say what a restart does with a record."""
-    partitions = (each for reads in summary.reads if reads.group and reads.topic == record.topic for each in reads.partitions)
-    committed = next((each.committed for each in partitions if each.partition == record.partition), None)
-    if committed is None:
-        return ""
+def _fate(summary: ApplicationSummary, records: Sequence[OffsetRange], record: RecordPosition | None) -> str:
+    """Say what a restart does with the record that is proven, and whether it skips any others."""
+    committed_of = partial(committed_in, summary)
+    skipped = skip_sentence(records, record, committed_of)
+    if record is None:
+        lacks_offset = any(committed_of(RecordPosition(each.topic, each.partition, each.start_offset)) == -1 for each in records)
+        return " ".join(filter(None, (skipped, _NO_OFFSET if lacks_offset else "")))
+    committed = committed_of(record)
+    if skipped or committed is None:
+        return skipped
     if committed < 0:
         return "The group has no offset there, so auto.offset.reset decides whether a restart reads it again."
     if committed <= record.offset:

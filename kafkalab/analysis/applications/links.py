@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.analysis.proof import place_of, proof_sentence, suspect_sentence
+from kafkalab.analysis.proof import proof_sentence, range_words, suspect_sentence
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordEvidence, RecordPosition
 
@@ -148,13 +148,7 @@ def printable(text: str) -> str:
 def _fetched_sentence(ranges: Sequence[OffsetRange]) -> str:
     if not ranges:
         return ""
-    first = ranges[0]
-    partition = f"{first.topic}-{first.partition}"
-    if first.end_offset - first.start_offset == 1:
-        offsets = place_of(RecordPosition(first.topic, first.partition, first.start_offset))
-    else:
-        offsets = translatable("offsets {first}-{last} of {partition}")
-        offsets = offsets.format(first=first.start_offset, last=first.end_offset - 1, partition=partition)
+    offsets = range_words(ranges[0])
     if len(ranges) > 1:
         return translatable("It had fetched {offsets}, and records of other partitions.").format(offsets=offsets)
     return translatable("It had fetched {offsets}.").format(offsets=offsets)

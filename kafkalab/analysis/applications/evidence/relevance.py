@@ -1,5 +1,6 @@
 """Says which of an application's exceptions and stack samples may explain its present status."""
 
+from functools import partial
 from typing import Final
 
 from kafkalab.analysis.applications.evidence.deferred import is_deferred
@@ -9,6 +10,7 @@ from kafkalab.analysis.applications.links import includes
 from kafkalab.analysis.applications.state import SETUP_APIS, Application, Instance, SeenException, Verdict
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.proof import ALREADY_COMMITTED, place_of, proven_record
+from kafkalab.analysis.restart_skips import skip_sentence
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, RecordPosition, StackSample
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE
@@ -53,10 +55,15 @@ def _as_of_now(application: Application, seen: SeenException, verdict: Verdict) 
         summary = summary._replace(explanation=joined((translatable("This error shut down Kafka Streams."), summary.explanation), " "))
     if is_at_end and not summary.has_ended_process and (later := _later_sentence(seen)):
         summary = summary._replace(explanation=joined((summary.explanation, later), " "), clue=joined((summary.clue, later), " "))
-    record = proven_record(summary)
-    if summary.may_be_cause and record is not None and committed_offset(application, record) > record.offset:
-        return summary._replace(explanation=joined((summary.explanation, ALREADY_COMMITTED), " "))
+    if summary.may_be_cause and (skipped := _skip_sentence(application, summary)):
+        return summary._replace(explanation=joined((summary.explanation, skipped), " "))
     return summary
+
+
+def _skip_sentence(application: Application, exception: ExceptionSummary) -> str:
+    record = proven_record(exception)
+    is_committed = record is not None and committed_offset(application, record) > record.offset
+    return skip_sentence(exception.fetched, record, partial(committed_offset, application)) or (ALREADY_COMMITTED if is_committed else "")
 
 
 def outlived_records(instance: Instance) -> set[RecordPosition]:

@@ -213,12 +213,12 @@ class CrashSkipsRecord(RecordDiagnosis):
         return True
 
     def _examine_failure(self, reading: Reading, progress: Progress) -> None:
-        """Report a process that failed right after its last fetch, and had committed all of its records."""
+        """Report a process that failed right after its last fetch or commit, and had committed all of its records."""
         assert progress.received is not None
         instance = progress.client.instance
         if not _fails_at_work(progress) or _leaves_records(reading, progress):
             return
-        if instance.last_ms - progress.received.at_ms > QuitsAfterBatch.WITHIN_MS:
+        if instance.last_ms - max(progress.received.at_ms, instance.advanced_ms) > QuitsAfterBatch.WITHIN_MS:
             return
         suspect = self.suspects.at(reading, progress, progress.received.fetch_offset)
         culprit = self.culprit(reading, suspect)

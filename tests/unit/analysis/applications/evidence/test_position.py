@@ -1,6 +1,7 @@
 """Tests that the position of a halted handler outranks the looks of a record."""
 
 import json
+import re
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -63,6 +64,40 @@ def test_a_committed_record_that_fits_the_exception(working, program, software, 
     crash(program, [GOOD, WITH_EMAIL, WITH_EMAIL, WITH_EMAIL], commits, NO_EMAIL)
     assert named(working) == offsets
     assert len(working.summary.exceptions[0].matching) == matches
+
+
+@pytest.mark.parametrize(
+    ("exception", "commits", "skipped"),
+    [
+        pytest.param(REFUSED, [24], "offsets 20-23", id="no suspect"),
+        pytest.param(REFUSED, [22], "offsets 20-21", id="part of the batch"),
+        pytest.param(CHF, [21, 22], "offset 21", id="a suspect"),
+        pytest.param(HELD_CHF, [24], "offsets 21-23", id="the records after a proven one"),
+        pytest.param(HELD_CHF, [21], None, id="not committed"),
+    ],
+)
+def test_a_crash_says_which_records_a_restart_skips(working, program, exception, commits, skipped):
+    working.run(5)
+    working.write(*orders("EUR", "CHF", "EUR", "EUR"))
+    working.fetch()
+    for offset in commits:
+        working.commit(offset)
+    program.print(exception)
+    program.end(1)
+    expected = [] if skipped is None else [(str(commits[-1]), skipped)]
+    for text in (summary_text(working), working.summary.exceptions[0].explanation):
+        assert re.findall(r"begins at offset (\d+) .*? skips (offsets? [\d-]+)", text) == expected
+
+
+@pytest.mark.parametrize(("idle_s", "is_mentioned"), [(0, True), (20, False)])
+def test_a_slow_handler_that_fails_silently_has_committed_its_batch(working, program, idle_s, is_mentioned):
+    working.write(GOOD, GOOD, GOOD)
+    working.fetch()
+    working.run(8)
+    working.commit()
+    working.run(idle_s, working.commit)
+    program.end(1)
+    assert ("crash-skips-record" in working.findings) is is_mentioned
 
 
 def test_commits_choose_among_the_records_that_fit(working, program):

@@ -1,0 +1,71 @@
+"""Works out which of a halted consumer's records a restart skips. That needs no proof of which record it failed on."""
+
+from collections.abc import Callable, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.analysis.proof import place_of, range_words
+from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
+
+PARTITIONS_NAMED_MAX: Final = 3
+
+
+class RestartSkip(NamedTuple):
+    records: OffsetRange
+    committed_offset: int
+
+
+def committed_in(summary: ApplicationSummary, place: RecordPosition) -> int | None:
+    """Return the offset that an application's group has committed in a partition. It is -1 if there is none, and None without a group."""
+    partitions = (each for reads in summary.reads if reads.group and reads.topic == place.topic for each in reads.partitions)
+    return next((each.committed for each in partitions if each.partition == place.partition), None)
+
+
+def skip_sentence(
+    received: Sequence[OffsetRange], failed: RecordPosition | None, committed_of: Callable[[RecordPosition], int | None]
+) -> str:
+    """Say which records a restart skips. Return an empty string if it skips none, or only ``failed``, whose fate is told with its proof.
+
+    :param received: the records that the consumer may not have finished.
+    :param failed: the record that it certainly failed on.
+    """
+    skips = _skips(received if failed is None else _from_record(received, failed), committed_of)
+    if not skips:
+        return ""
+    first = skips[0].records
+    is_one_by_one = all(skip.records.end_offset - skip.records.start_offset == 1 for skip in skips)
+    # A program has finished the other partitions' records if it takes them one by one, or commits only after its work.
+    if failed is not None and (is_one_by_one or not first.holds(failed)):
+        return ""
+    if len(skips) > 1:
+        text = translatable("A restart in this group begins at the committed offsets, so it skips {records}, processed or not.")
+        return text.format(records=_list_of(skips))
+    text = translatable("A restart in this group begins at {place}, so it skips offsets {first}-{last}, processed or not.")
+    if is_one_by_one:
+        text = translatable("A restart in this group begins at {place}, so it skips offset {first}, processed or not.")
+    place = place_of(RecordPosition(first.topic, first.partition, skips[0].committed_offset))
+    return text.format(place=place, first=first.start_offset, last=first.end_offset - 1)
+
+
+def _from_record(received: Sequence[OffsetRange], record: RecordPosition) -> list[OffsetRange]:
+    """Leave out the records that precede one in its partition, and put that partition first."""
+    end_offset = next((each.end_offset for each in received if each.holds(record)), record.offset + 1)
+    others = (each for each in received if (each.topic, each.partition) != (record.topic, record.partition))
+    return [OffsetRange(record.topic, record.partition, record.offset, end_offset), *others]
+
+
+def _skips(received: Sequence[OffsetRange], committed_of: Callable[[RecordPosition], int | None]) -> list[RestartSkip]:
+    skips = []
+    for records in received:
+        committed = committed_of(RecordPosition(records.topic, records.partition, records.start_offset))
+        if committed is not None and committed > records.start_offset:
+            skips.append(RestartSkip(records._replace(end_offset=min(records.end_offset, committed)), committed))
+    return skips
+
+
+def _list_of(skips: Sequence[RestartSkip]) -> str:
+    named = joined(range_words(skip.records) for skip in skips[:PARTITIONS_NAMED_MAX])
+    if len(skips) <= PARTITIONS_NAMED_MAX:
+        return named
+    return translatable("{offsets} and records of other partitions").format(offsets=named)
