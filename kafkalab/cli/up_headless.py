@@ -1,5 +1,6 @@
 """Implements ``kafkalab up --headless``, which runs a project's cluster and services in the terminal."""
 
+import errno
 import os
 import queue
 import signal
@@ -34,6 +35,7 @@ from kafkalab.testing.environment import cluster_environment
 from kafkalab.testing.report import application_lines, for_terminal, needs_connection_hint
 
 EXIT_FAILED: Final = 1
+_DISK_FULL: Final = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 NOTHING_CONNECTED: Final = "no service connected. Do the commands read KAFKA_BOOTSTRAP_SERVERS?"
 
 
@@ -47,7 +49,8 @@ class HeadlessProject(RunListener):
         self._cluster = CommandCluster(options)
         names = [service.name for service in procfile.commands]
         has_colors = sys.stdout.isatty() and sys.platform != "win32" and not os.environ.get("NO_COLOR")
-        self._console = Console(names, _write, has_colors=has_colors)
+        self._has_lost_output = False
+        self._console = Console(names, self._write, has_colors=has_colors)
         self._runners: list[Runner] = []
         self._signals = 0
         self._news: queue.SimpleQueue[Run | None] = queue.SimpleQueue()
@@ -79,7 +82,7 @@ class HeadlessProject(RunListener):
             _say(f"{release.name} failed, so no service was started.")
         elif failed:
             _say(f"failed: {', '.join(failed)}")
-        return EXIT_FAILED if failed else 0
+        return EXIT_FAILED if failed or self._has_lost_output else 0
 
     def on_start(self, run: Run) -> None:
         self._news.put(run)
@@ -178,12 +181,16 @@ class HeadlessProject(RunListener):
             for runner in self._runners:
                 threading.Thread(target=runner.kill, args=("signals",), name="kafkalab-kill", daemon=True).start()
 
-
-def _write(text: str) -> None:
-    # Keep the services running even if the reader has closed the pipe.
-    with suppress(OSError):
-        unescaped(sys.stdout).write(text)
-        sys.stdout.flush()
+    def _write(self, text: str) -> None:
+        """Print output. The services keep running even if that fails."""
+        try:
+            unescaped(sys.stdout).write(text)
+            sys.stdout.flush()
+        except OSError as error:
+            # A reader that has closed its pipe or terminal wants no more.
+            if error.errno in _DISK_FULL and not self._has_lost_output:
+                self._has_lost_output = True
+                _say(f"the services' output is being lost, because stdout cannot be written: {error.strerror}")
 
 
 def _say(text: str) -> None:

@@ -1,5 +1,6 @@
 """Writes a program's output to the files in its cluster's data directory, without its secrets."""
 
+import logging
 import os
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
@@ -29,6 +30,8 @@ from kafkalab.lab.data_dir.output_files import (
 from kafkalab.lab.runs.limits import shortened
 from kafkalab.lab.runs.reports import ReportedException
 
+_log = logging.getLogger("kafkalab.runner")
+
 BURST_BYTES: Final = 1_000_000
 BYTES_PER_S: Final = 5_000
 """Output beyond the burst and this rate is a flood."""
@@ -54,7 +57,7 @@ class _SeriesWriter:
         self._lost_bytes = 0
 
     def write(self, rows: Sequence[SavedRow]) -> None:
-        """Append rows. If that fails, the next write starts with a gap."""
+        """Append rows. If that fails, the loss is logged once, and the next write starts with a gap."""
         if not rows:
             return
         waiting = [_encoded(row) for row in reversed(rows)]
@@ -63,7 +66,9 @@ class _SeriesWriter:
             self._append_all(gap)
             self._lost_bytes = 0
             self._append_all(waiting)
-        except OSError:
+        except OSError as error:
+            if not self._lost_bytes and is_kept(self._folder):
+                _log.error("the output of %s is not being saved in %s: %s", self._program, self._folder, error.strerror or error)
             self._path = None
             self._lost_bytes += sum(map(len, waiting))
 

@@ -1,5 +1,6 @@
 """Tests that run ``kafkalab up --headless`` with real services."""
 
+import errno
 import os
 import re
 import signal
@@ -231,6 +232,15 @@ def test_a_killed_up_leaves_no_process(project):
         children = process.children(recursive=True)
         process.kill()
     wait_for(lambda: all(has_ended(child.pid) for child in children), "the end of all processes")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="Only Linux has /dev/full")
+def test_output_that_a_full_disk_loses_is_mentioned_once(project):
+    project.write("Procfile", "billing: echo charged\nshipping: echo sent\n")
+    with open("/dev/full", "wb") as full, project.start(stdout=full) as process:
+        _, stderr = process.communicate(timeout=4 * WAIT_S)
+    assert process.returncode == 1
+    assert stderr.count(os.strerror(errno.ENOSPC)) == 1
 
 
 @pytest.mark.parametrize(("settings", "saved"), [("", ["charged"]), ("[General]\nkeep_output=false\n", [])], ids=["default", "off"])

@@ -152,7 +152,8 @@ def test_deleting_stops_the_writing_and_spares_other_files(folder):
     assert texts(folder) == ["three"]
 
 
-def test_a_failed_write_leaves_a_gap(folder, monkeypatch):
+@pytest.mark.expects_warnings
+def test_a_failed_write_is_logged_once_and_leaves_a_gap(folder, monkeypatch, caplog):
     def refuse(*arguments):
         raise OSError("no space")
 
@@ -160,6 +161,8 @@ def test_a_failed_write_leaves_a_gap(folder, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(os, "open", refuse)
         program.print("lost")
+        program.print("lost too")
+    assert [(record.levelname, record.args[0]) for record in caplog.records] == [("ERROR", "billing")]
     program.print("next")
     assert [found.row.kind for found in search_output(folder).rows] == ["gap", "stdout"]
 
