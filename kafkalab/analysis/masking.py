@@ -1,15 +1,11 @@
-"""Masks the secrets in telemetry and reports, just before they are written to a file that people share."""
+"""Masks the secrets in telemetry and reports, just before they are printed or saved where people share them."""
 
-from collections.abc import Sequence
 from dataclasses import fields, is_dataclass, replace
 from functools import cache
-from itertools import pairwise
 from operator import is_
 from typing import Any, Final, cast
 
 from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.passwords import MASK
-from kafkalab.engine.common.secret_names import is_password_option
 from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry.secret_marks import Printed, marked_values
 
@@ -17,6 +13,7 @@ FREE_TEXT_FIELDS: Final = frozenset(
     {
         *("text", "message", "wrapper", "source", "output", "verify_output", "rerun"),
         *("title", "detail", "explanation", "advice", "problem", "cause", "failure", "error"),
+        *("clue", "status_reason", "lines", "note"),
     }
 )
 """The fields that can quote a program. Names and ids are left alone, because other data refers to them."""
@@ -53,7 +50,7 @@ def _masked(value: Any, field: str, secrets: KnownSecrets) -> Any:
     if kind in (tuple, list):
         if field == "secret_marks":
             return ()
-        items = _masked_command(value, secrets) if field == "command" else [_masked(item, field, secrets) for item in value]
+        items = secrets.mask_command(value) if field == "command" else [_masked(item, field, secrets) for item in value]
         return value if all(map(is_, items, value, strict=True)) else kind(items)
     changes = {}
     for name in _field_names(kind):
@@ -63,13 +60,6 @@ def _masked(value: Any, field: str, secrets: KnownSecrets) -> Any:
     if not changes:
         return value
     return value._replace(**changes) if hasattr(value, "_replace") else replace(value, **changes)
-
-
-def _masked_command(command: Sequence[str], secrets: KnownSecrets) -> list[str]:
-    return [
-        MASK if is_password_option(previous) and not word.startswith("-") else secrets.mask(word)
-        for previous, word in pairwise(("", *command))
-    ]
 
 
 @cache

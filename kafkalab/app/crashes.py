@@ -7,8 +7,8 @@ from secrets import token_hex
 from typing import Final
 
 from kafkalab.analysis.masking import masked
-from kafkalab.analysis.recording.secrets import own_secrets
 from kafkalab.analysis.remembered import RememberedCrash
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.lab.runs.reports import ReportedException, RunReport
 from kafkalab.ui.model.cluster import ClusterModel

@@ -16,6 +16,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_option
 from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, fail, prepare
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file
 from kafkalab.cli.report_files import STANDARD_OUTPUT, JsonFile, JUnitFile, check_destinations, clear_reports, write_report
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.engine.common.terminal_output import unescaped
 
@@ -177,12 +178,13 @@ def audit(
     for path, form in files.items():
         write_report("audit", path, form(report))
     if report.error:
-        fail("audit", report.error, status)
+        fail("audit", report.secrets.mask(report.error), status)
     raise typer.Exit(status)
 
 
 def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Callable[[str], None], *, is_strict: bool) -> int:
     """Run the audit and return the exit status. The result for each fault is printed and added to the report."""
+    from kafkalab.analysis.masking import masked
     from kafkalab.lab.errors import HostError
     from kafkalab.lab.processes.signals import end_signals, handle_signals
     from kafkalab.runner.runner import cannot_run
@@ -211,7 +213,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
 
     # Suppress node warnings, which would only describe the injected faults again.
     logging.getLogger("kafkalab.engine.events").setLevel(logging.ERROR)
-    say(f"Audit of {shlex.join(setup.command)}\n")
+    say(f"Audit of {shlex.join(own_secrets().mask_command(setup.command))}\n")
     cases = audit_cases(setup, faults, interrupted, is_strict=is_strict, on_start=show_progress)
     try:
         with handle_signals(end_signals(), heard), closing(cases):
@@ -221,7 +223,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
                     selected = setup.given_name(faults[0].name if case.name == NO_FAULT else case.name)
                     case = replace(case, rerun=rerun_line(sys.argv[2 : -len(setup.command)], setup.command, selected))
                 if not is_folded(case, setup.given_names):
-                    say("\n".join(case_lines(case, report.cases)))
+                    say("\n".join(case_lines(masked(case, report.secrets), report.cases)))
                 report.cases.append(case)
     except Interrupted:
         report.error = "The audit was interrupted."

@@ -12,6 +12,7 @@ from kafkalab.cli.escaping import EscapingGroup
 from kafkalab.cli.help_pages import OVERVIEW
 from kafkalab.cli.help_text import command_help, starts_cluster, usage
 from kafkalab.control.guesses import SIMILARITY_MIN, advice_for, advice_for_option, command_line
+from kafkalab.engine.common.known_secrets import own_secrets
 
 _ROOT_OPTIONS: Final = ("--version", "--help", "-h", "--")
 _NUMBER_KINDS: Final = {"int_parsing": "a whole number", "float_parsing": "a number"}
@@ -72,6 +73,15 @@ class RootGroup(EscapingGroup, OwnGroup):
             args = ["app", *args]
         return super().parse_args(ctx, args)
 
+    def invoke(self, ctx: Any) -> Any:
+        try:
+            return super().invoke(ctx)
+        except Exception as error:
+            # A usage error quotes what was typed. Typer keeps the class in a private package.
+            if any(kind.__name__ == "UsageError" for kind in type(error).__mro__):
+                vars(error)["message"] = own_secrets().mask(vars(error)["message"])
+            raise
+
     def _reject_misplaced_command(self, args: Sequence[str]) -> None:
         if advice := advice_for(args):
             _reject(f"kafkalab: No such option: {args[0]}.", advice)
@@ -125,5 +135,5 @@ def _nearest(word: str, known: Iterable[str], otherwise: str) -> str:
 
 
 def _reject(problem: str, advice: str) -> None:
-    typer.echo(f"{problem} {advice}", err=True)
+    typer.echo(f"{own_secrets().mask(problem)} {advice}", err=True)
     raise typer.Exit(EXIT_USAGE)

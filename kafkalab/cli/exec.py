@@ -11,6 +11,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, with_recording
+from kafkalab.engine.common.known_secrets import own_secrets
 
 if TYPE_CHECKING:
     from kafkalab.lab.options import ClusterOptions
@@ -125,5 +126,5 @@ def check_command(name: str, command: list[str], env: list[str] | None) -> dict[
 
 def fail(name: str, message: str, status: int) -> NoReturn:
     """Exit ``kafkalab NAME`` with an error message."""
-    typer.echo(f"kafkalab {name}: {message}", err=True)
+    typer.echo(f"kafkalab {name}: {own_secrets().mask(message)}", err=True)
     raise typer.Exit(status)

@@ -9,6 +9,8 @@ from typing import Final
 import typer
 
 from kafkalab.analysis.junit import printable_lines
+from kafkalab.analysis.masking import masked
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.exercises.exercise import BUILT_IN, Exercise
 from kafkalab.exercises.results import CaseResult, CheckResult, Failure
@@ -43,10 +45,10 @@ class CheckPrinter:
         self._to_stderr = to_stderr
         self._started: set[str] = set()
         self._ended: set[str] = set()
-        self._say(f"{exercise.title}: {shell_line(*command)}\n")
+        self._say(f"{exercise.title}: {shell_line(*own_secrets().mask_command(command))}\n")
 
     def show(self, result: CheckResult) -> None:
-        for number, case in enumerate(result.cases, 1):
+        for number, case in enumerate(masked(result.cases, result.secrets), 1):
             if case.state == "pending" or case.name in self._ended:
                 continue
             if case.name not in self._started:

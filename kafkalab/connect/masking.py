@@ -5,7 +5,8 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from kafkalab.engine.common.config.secrets import SOUNDS_SECRET
-from kafkalab.engine.common.passwords import MASK, passwords_in, without_passwords
+from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.engine.common.passwords import MASK, find_passwords, merged
 from kafkalab.engine.common.texts import translatable
 
 PLUGIN_SETTING: Final = "connector.class"
@@ -21,14 +22,15 @@ def masked_value(value: str, *, is_password: bool) -> str:
     """If the value is a password, mask it entirely. Otherwise, mask any passwords embedded in it."""
     if is_password:
         return MASK if value and not _PLACEHOLDER.fullmatch(value) else value
-    return without_passwords(value)
+    return KnownSecrets().mask(value)
 
 
 def unmasked(edited: str, original: str) -> str:
     """Restore the passwords in a config value that the user has edited. Each remaining mask is replaced with the corresponding password
     from the original value.
     """
-    pieces, passwords = edited.split(MASK), passwords_in(original)
+    pieces = edited.split(MASK)
+    passwords = [original[start:end] for start, end in merged(find_passwords(original))]
     if len(pieces) == 1:
         return edited
     if len(pieces) - 1 != len(passwords):
@@ -46,7 +48,7 @@ class PasswordMasker:
     def __init__(self) -> None:
         self.typed: dict[str, Collection[str]] = {}
         """The names of PASSWORD-type configs, keyed by plug-in."""
-        self._seen: set[str] = set()
+        self._seen = KnownSecrets(length_min=QUOTED_LENGTH_MIN)
 
     def is_password(self, plugin: str, name: str) -> bool:
         """Whether the whole value of a config is secret."""
@@ -59,12 +61,11 @@ class PasswordMasker:
             is_password = self.is_password(plugin, name)
             shown[name] = masked_value(value, is_password=is_password)
             if shown[name] != value:
-                passwords = [*(password.strip("\"'") for password in passwords_in(value)), *[value] * is_password]
-                self._seen.update(password for password in passwords if len(password) >= QUOTED_LENGTH_MIN)
+                self._seen.add_embedded(value)
+                if is_password:
+                    self._seen.add(value)
         return shown
 
     def text(self, text: str) -> str:
         """Mask passwords in a stack trace or error message."""
-        for password in sorted(self._seen, key=len, reverse=True):
-            text = text.replace(password, MASK)
-        return without_passwords(text)
+        return self._seen.mask(text)

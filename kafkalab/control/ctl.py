@@ -178,5 +178,7 @@ def _tell(command: str, message: str) -> None:
 
 
 def _fail(command: str, message: str, status: int) -> NoReturn:
-    _tell(command, message)
+    from kafkalab.engine.common.known_secrets import own_secrets
+
+    _tell(command, own_secrets().mask(message))
     sys.exit(status)

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.control.ctl_tasks import TASKS
+from kafkalab.engine.common.known_secrets import own_secrets
 
 SIMILARITY_MIN: Final = 0.8
 """How similar a word must be to count as a typo. With less, "logs" would suggest "lose"."""
@@ -22,6 +23,7 @@ class Guess(NamedTuple):
     """
 
 
+_OMITTED: Final = "…"
 _BACKGROUND: Final = ["kafkalab serve <...> > kafkalab.log 2>&1 &", "kafkalab ctl --wait 60 info"]
 _STOP: Final = "To stop a cluster, press Ctrl+C in its terminal, or close the app. For kafkalab serve in the background"
 _KILL: Final = "taskkill /F /T /PID <PID>" if os.name == "nt" else "kill <PID>"
@@ -100,7 +102,7 @@ def advice_for(words: Sequence[str]) -> str:
     line = " ".join("_".join(word.split()) or "_" for word in words)
     for guess in GUESSES:
         if found := re.match(f"(?:{guess.typed})(?= |$)", line):
-            return _advice(guess, words[len(found[0].split()) :])
+            return _advice(guess, _without_secrets(words)[len(found[0].split()) :])
     if any(words[0].replace("_", "-") in verbs for verbs in TASKS.values()):
         return f"For a running cluster, run:\n  {command_line(['ctl', *words])}"
     return ""
@@ -113,13 +115,13 @@ def advice_for_option(words: Sequence[str], option: str) -> str:
     index = words.index(option)
     for guess in OPTION_GUESSES:
         if re.fullmatch(guess.typed, option) or re.fullmatch(guess.typed, f"{words[0]} {option}"):
-            return _advice(guess, words[index + 1 :], command_line(words[:index]))
+            return _advice(guess, _without_secrets(words)[index + 1 :], command_line(words[:index]))
     return ""
 
 
 def command_line(words: Sequence[str]) -> str:
     """Return a ``kafkalab`` command that can be pasted into a shell."""
-    return " ".join(["kafkalab", *map(_quoted, words)])
+    return " ".join(["kafkalab", *map(_quoted, _without_secrets(words))])
 
 
 def _advice(guess: Guess, rest: Sequence[str], before: str = "") -> str:
@@ -160,10 +162,14 @@ def _cluster_values(parts: Sequence[str]) -> dict[str, str]:
     return values
 
 
+def _without_secrets(words: Sequence[str]) -> list[str]:
+    """Errors often end up in a CI log. The whole word is left out, so that a pasted command cannot set the mask as a password."""
+    return [word if word == shown else _OMITTED for word, shown in zip(words, own_secrets().mask_command(words), strict=True)]
+
+
 def _quoted(word: str) -> str:
-    # Errors often end up in a CI log.
-    if re.search(r"(passw|secret|jaas)[^=]*=", word, re.IGNORECASE):
-        return "…"
+    if word == _OMITTED:
+        return word
     if os.name == "nt":
         from subprocess import list2cmdline
 

@@ -9,6 +9,7 @@ import msgspec
 from kafkalab.analysis.applications.facts import scope_lines
 from kafkalab.analysis.joins.results import JoinReport
 from kafkalab.analysis.ledger.statement import LedgerCount, TopicLedger, ledger_text
+from kafkalab.analysis.masking import masked
 from kafkalab.analysis.ranking import worst_first
 from kafkalab.analysis.requests.wording import line_of
 from kafkalab.analysis.trace.results import Trace, TracedRecord
@@ -18,6 +19,7 @@ from kafkalab.control.queries import LabInfo, RequestPage
 from kafkalab.control.records import JsonMatches
 from kafkalab.control.steps_text import step_text, steps_text
 from kafkalab.control.table import table
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.telemetry.applications import ApplicationSummary
@@ -36,7 +38,10 @@ from kafkalab.records.streams.wording import store_text
 
 
 def result_text(result: object) -> str:
-    """Format a result, with a trailing newline."""
+    """Format a result, with a trailing newline. Secrets are masked in the reports on programs, but not in output or records."""
+    first = result[0] if isinstance(result, list) and result else result
+    if isinstance(first, ApplicationSummary | Finding | Run):
+        result = masked(result, own_secrets())
     return _text(result) + "\n"
 
 

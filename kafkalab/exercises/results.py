@@ -87,7 +87,7 @@ class CheckResult:
     error: str = ""
     """Why the check has no verdict, for example because it was canceled or Java is missing."""
     secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
-    """The secrets that the program was given. JSON and JUnit reports mask them."""
+    """The secrets that the program was given. Reports mask them."""
 
     @property
     def passed_count(self) -> int:

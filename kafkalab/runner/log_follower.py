@@ -6,9 +6,11 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import Run
+from kafkalab.lab.runs.marking import marking
 from kafkalab.lab.runs.sources import Sources, with_source
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.log_file import LogFile
@@ -33,6 +35,7 @@ class LogFollower:
         self.run = Run(id=run_id, name=app, origin="log", state="running", started_ms=wall_ms(), directory=directory, log_path=path)
         self._file = LogFile(path)
         self._sources = Sources(directory)
+        report_run = marking(report_run, own_secrets())
         self._reporter = Reporter(report_run, complete=self._complete, on_request=lambda request: None, on_gone=on_gone)
         self._reading = OutputReading(["stdout"], self._reporter.add_output, self._reporter.note_uncounted)
         self._closing = threading.Event()

@@ -100,7 +100,7 @@ class Runner:
         self._will_restart = False
         self._is_closed = False
         self.repeating_warning: RepeatedLine | None = None
-        """What the program was still logging when it last ended."""
+        """What the program was still logging when it last ended, with secrets masked."""
         self.run = Run(
             id=options.run_id or id_of(options.origin, options.name or options.command, options.directory),
             name=options.name or name_of(options.command, options.directory),
@@ -265,7 +265,8 @@ class Runner:
         status = program.wait()
         ended_ms = wall_ms()
         reading.close()
-        self.repeating_warning = reading.repeating_warning(ended_ms)
+        repeated = reading.repeating_warning(ended_ms)
+        self.repeating_warning = None if repeated is None else repeated._replace(text=self._secrets.mask(repeated.text))
         self._report_interruption(program, reading)
         # Under exec, the command is often a test suite, whose last lines are no error of an application.
         if self._options.can_restart and self.run.state == "running" and status not in (0, *ENDED_FROM_OUTSIDE):

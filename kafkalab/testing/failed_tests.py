@@ -9,7 +9,7 @@ from typing import Final
 import pytest
 
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
-from kafkalab.analysis.recording.secrets import own_secrets
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.host.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 

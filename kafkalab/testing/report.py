@@ -10,9 +10,11 @@ from kafkalab.analysis.applications.evidence.relevance import stack_sentence
 from kafkalab.analysis.applications.facts import scope_lines
 from kafkalab.analysis.error_catalog import is_normal
 from kafkalab.analysis.explanations import explains
+from kafkalab.analysis.masking import masked
 from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.analysis.output.start_failures import is_start_failure
 from kafkalab.analysis.ranking import worst_first
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import abridged, counted, one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
@@ -58,8 +60,9 @@ def needs_connection_hint(summaries: Sequence[ApplicationSummary]) -> bool:
 
 def application_lines(summaries: Sequence[ApplicationSummary], findings: Sequence[Finding]) -> list[str]:
     """Format each application's summary and findings, starting with the application that has the worst problem. Any remaining findings,
-    such as those about the cluster, are listed last.
+    such as those about the cluster, are listed last. Secrets are masked.
     """
+    summaries, findings = masked((list(summaries), list(findings)), own_secrets())
     index = SummaryIndex(summaries)
     owned = [(index.owner_of(finding), finding) for finding in findings]
     summaries = worst_first(summaries, findings)
@@ -91,7 +94,8 @@ def _lines_of_application(summary: ApplicationSummary, findings: Sequence[Findin
 
 def repeat_lines(repeated: RepeatedLine | None, summaries: Sequence[ApplicationSummary]) -> list[str]:
     """Quote the warning that a program was still logging at its end, unless it has an exception that is already shown."""
-    messages = [exception.latest.message for summary in summaries for exception in summary.exceptions]
+    exceptions = masked([exception for summary in summaries for exception in summary.exceptions], own_secrets())
+    messages = [exception.latest.message for exception in exceptions]
     if repeated is None or any(message and message in repeated.text for message in messages):
         return []
     return [f"still repeating in the output (at least {repeated.times} times):", f"  {one_line(abridged(repeated.text, QUOTE_LENGTH_MAX))}"]
@@ -124,7 +128,8 @@ def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str
         applications = application_lines(lab.applications(), findings)
     else:
         lab.flush_telemetry()
-    lines = list(dict.fromkeys(map(one_line, _lines(lab, since_ms))))
+    secrets = own_secrets()
+    lines = list(dict.fromkeys(one_line(secrets.mask(line)) for line in _lines(lab, since_ms)))
     if len(lines) > LINES_MAX:
         lines[LINES_MAX:] = [f"and {len(lines) - LINES_MAX} more lines"]
     return "\n".join([*applications, *lines])

@@ -36,8 +36,8 @@ from kafkalab.analysis.recording.requests import (
     rows_in,
     storable_chunk,
 )
-from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS, frame_without_secrets, own_secrets
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS, frame_without_secrets
+from kafkalab.engine.common.known_secrets import KnownSecrets, own_secrets
 from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.whole_file import whole_file

@@ -1,6 +1,5 @@
 """Masks the secrets in a recording's frames. Captured requests and their records are not changed."""
 
-import os
 from typing import Final
 
 from kafkalab.analysis.masking import masked
@@ -17,13 +16,6 @@ _EVENTS: Final = (OutputPrinted, ExceptionPrinted, StackSampled, FailureNoted, J
 _KEYS: Final = (ApplicationKey, FindingsKey, RunKey, JavaProgramKey)
 QUOTING_PROGRAMS: Final = frozenset(kind.__name__ for kind in (*_EVENTS, *_KEYS))
 """The classes of events and keys whose text can come from a program."""
-
-
-def own_secrets() -> KnownSecrets:
-    """Return the secrets in this process's environment."""
-    secrets = KnownSecrets()
-    secrets.add_variables(os.environ)
-    return secrets
 
 
 def frame_without_secrets(frame: RecordedFrame, secrets: KnownSecrets) -> RecordedFrame:

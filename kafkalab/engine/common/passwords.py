@@ -1,57 +1,60 @@
 """Finds passwords by their surroundings: in URLs, connection strings, settings, arguments and source lines.
 
-Every repetition that can fail is bounded, so the patterns take linear time.
+If the end of a value is in doubt, too much is taken. Every repetition that can fail is bounded, or ends before the next match can start,
+so the search takes linear time.
 """
 
 import re
-from collections.abc import Iterable
+import string
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache
+from itertools import pairwise
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.secret_names import NAME_END_IN_TEXT, OPTION, PARTS
+from kafkalab.engine.common.secret_names import NAME_END_IN_TEXT, OPTION, PARTS, is_password_option, is_secret_variable
 
 MASK: Final = "••••••"
-_IN_URL: Final = r"""
-    (?<=://) [^\s/:@]{0,200} : ([^\s/]{1,500}) @
-  | (?<=:thin:) [^\s/@]{1,200} / ([^\s@]{1,500}) @
-"""
-_EMBEDDED: Final = re.compile(
-    _IN_URL
-    + rf"""
-      | {NAME_END_IN_TEXT} \\?"? \s? [=:] \s?
-        (?!null$|\[hidden]$)  # How Kafka logs a password that is absent, and one that is set.
-        ("[^"\n]+"|'[^'\n]+'|\{{[^}}\n]{{1,2000}}\}}|[^\s&;,"']+)""",
-    re.IGNORECASE | re.VERBOSE,
-)
-
 _DIRECTORY: Final = r"""(?<=pwd) \\?["']? \ ? [=:] \ ? \\?["']? (?:/|[a-z]:[\\/])"""
 """Matches after the name of the variable ``PWD``, whose value is a directory."""
 # Each level of JSON in a JSON string doubles the backslashes.
 _ESCAPED_QUOTE: Final = r"""\\{1,15}["']"""
-# The closing quote is missing from a line that was cut.
+# The closing quote is missing from a line that was cut. SQL and YAML double a quote in a value, and a shell has two ways to escape it.
 _QUOTED: Final = rf"""[bfru@]? (?:
-    "(?:"")? ((?:\\.|[^"\\\n])+) | '(?:'')? ((?:\\.|[^'\\\n])+) | `([^`\n]+) | {_ESCAPED_QUOTE} ((?:(?!{_ESCAPED_QUOTE}).)+)
+    "(?:"")? ((?:\\.|[^"\\\n]|""?(?=\w))+)
+  | '(?:'')? ((?:\\.|[^'\\\n]|'"'"'|'\\''|''?(?=\w))+)
+  | `([^`\n]+)
+  | {_ESCAPED_QUOTE} ((?:(?!{_ESCAPED_QUOTE}).)+)
 )"""
-_NO_VALUE: Final = r"""
-    (?:null|none|nil|undefined|true|false|str|string|\[hidden]) (?![^\s,;)}])
-  | [\w.]{1,100} [(\[] ["')]  # Code that fetches the value, such as os.environ["PASSWORD"].
-  | \\{1,15}["']
+_NO_VALUE: Final = rf"""
+    (?:null|none|nil|undefined|true|false|str|string|\[hidden]|{MASK})
+    (?= [,;]?(?:\s|$) | [,;][\w.-]{{1,60}}[=:] | [)}}]{{1,8}}(?![\w)}}]))
+  | [\w.]{{1,100}} [(\[] (?: ["'] [^"'\n]{{0,100}} ["'] | \)(?!\w) )  # Code that fetches the value, such as os.environ["PASSWORD"].
+  | \\{{0,15}}["']
 """
-_PRINTED: Final = re.compile(
-    rf"""{_IN_URL}
-      | (?<=://) [^\s/:@]{{0,200}} : (?!\d+…) ([^\s/@…]{{1,500}}) …  # A URL that was cut in its password.
-      | authorization \W{{1,6}} (?:bearer|basic) \ ([\w.~+/=-]+)
-      | (?<![\w-]) {OPTION} \ (?: {_QUOTED} | ([^\s"'-] \S*) )
-      | {NAME_END_IN_TEXT} (?!{_DIRECTORY}) (?:
+_PASSWORD: Final = re.compile(
+    rf"""(?<=://) [^\s/:]{{0,200}} : ([^\s/]+) @
+      | (?<=://) [^\s/:@\[]{{0,200}} : (?!\d*/) ((?:(?!://)[^\s@"'])+) @  # Base64 has slashes.
+      | (?<=://) [^\s/:@]{{0,200}} : (?!\d+…) ([^\s/@…]+) …  # A URL that was cut in its password.
+      | (?<=:thin:) [^\s/@]{{1,200}} / ([^\s@]{{1,500}}) @
+      | authorization \W{{1,6}} (?:bearer|basic|token) \ ([^\s"'\\,;]+)
+      | (?<![\w-]) {OPTION} [ \t]{{1,40}} (?: {_QUOTED} | (?!--|-\w?(?!\S)) ([^\s"'] \S*) )
+      | (?P<name>{NAME_END_IN_TEXT}) (?!{_DIRECTORY}) (?:
             (?: ["'], | _config, | \( | :\ ?\w{{1,20}}\ ?= ) [ \t]{{0,40}} {_QUOTED}
           | (?:\\{{0,15}}["'])? \]? [ \t]{{0,40}} (?> := | => | ={{1,3}} | :(?!:) ) [ \t]{{0,40}}
-            (?: {_QUOTED} | (?!{_NO_VALUE}) (\{{ [^}}\n]{{1,200}} \}} | [^\s&;,"']+) )
+            (?: {_QUOTED} | (?!{_NO_VALUE}) (?P<bare> \{{ [^}}\n]{{1,2000}} \}} | (?=\S) ) )
         )""",
     re.IGNORECASE | re.VERBOSE,
 )
 _HINTS: Final = ("://", ":thin:", "auth", *PARTS)
-"""Each match of ``_PRINTED`` needs one of these."""
+"""Each match of ``_PASSWORD`` needs one of these."""
 _FIELD_OPENING: Final = re.compile(r"""[=:] ?(["'])$""")
 _NAME_LENGTH_MAX: Final = 80
+_NAME_CHARACTERS: Final = f"{string.ascii_letters}{string.digits}._-"
+_MAY_HAVE_SPACES: Final = ("password", "passwd", "passphrase", "pwd", "secret")
+_SEPARATORS: Final = {"?": "&", "&": "&", ";": ";", ",": ","}
+"""For the character before a name, what separates the fields of that list."""
+_ASSIGNMENT: Final = re.compile(r"(?<![\w.-])([\w.-]+)=(?!(?:true|false)(?:,|$))(?=.)", re.IGNORECASE)
+_SCRIPT_OPTIONS: Final = ("-c", "-lc", "/c")
 
 
 class Span(NamedTuple):
@@ -59,20 +62,36 @@ class Span(NamedTuple):
     end: int
 
 
-def passwords_in(text: str) -> list[str]:
-    """Return the passwords found in a config value, in order of appearance."""
-    return [text[start:end] for start, end in merged(_spans(_EMBEDDED, text))]
-
-
-def without_passwords(text: str) -> str:
-    """Return a config value with every password masked."""
-    return mask_spans(text, _spans(_EMBEDDED, text))
-
-
-def printed_passwords(text: str) -> list[Span]:
-    """Find the passwords in a program's output, command line or source code."""
+def find_passwords(text: str) -> list[Span]:
+    """Find the passwords in a text. They may overlap: what looks like a value can end in the name of the next one."""
     lowered = text.lower()
-    return _spans(_PRINTED, text) if any(hint in lowered for hint in _HINTS) else []
+    if not any(hint in lowered for hint in _HINTS):
+        return []
+    spans: dict[Span, None] = {}
+    position = 0
+    while found := _PASSWORD.search(text, position):
+        span = Span(*found.span(found.lastindex or 0))
+        if found.lastgroup == "bare":
+            span = Span(span.start, _end_of_bare_value(found))
+        if span.start < span.end:
+            spans[span] = None
+        # In "password": "my-secret", "user", the value is not the name of a second secret.
+        opening = _FIELD_OPENING.search(text, found.start(), span.start)
+        ends_field = opening is not None and text.startswith(f"{opening[1]},", span.end)
+        position = span.end if ends_field else max(found.start() + 1, span.end - _NAME_LENGTH_MAX)
+    return list(spans)
+
+
+def find_in_arguments(command: Sequence[str]) -> Iterator[list[Span]]:
+    """Yield, for each word of a command, the value that an option or an assignment marks as secret. It extends to the end of the word."""
+    for previous, word in pairwise(("", *command)):
+        if is_password_option(previous) and not re.fullmatch(r"--.*|-\w?", word):
+            yield [Span(0, len(word))]
+        elif previous in _SCRIPT_OPTIONS and " " in word:
+            yield []
+        else:
+            secret = next((found for found in _ASSIGNMENT.finditer(word) if _names_secret(found[1])), None)
+            yield [] if secret is None else [Span(secret.end(), len(word))]
 
 
 def merged(spans: Iterable[Span]) -> list[Span]:
@@ -95,15 +114,32 @@ def mask_spans(text: str, spans: Iterable[Span]) -> str:
     return MASK.join([*kept, text[position:]]) if kept else text
 
 
-def _spans(pattern: re.Pattern[str], text: str) -> list[Span]:
-    """Find the values, which may overlap: what looks like a value can end in the name of the next one."""
-    spans: dict[Span, None] = {}
-    position = 0
-    while found := pattern.search(text, position):
-        span = Span(*found.span(found.lastindex or 0))
-        spans[span] = None
-        # In "password": "my-secret", "user", the value is not the name of a second secret.
-        opening = _FIELD_OPENING.search(text, found.start(), span.start)
-        ends_field = opening is not None and text.startswith(f"{opening[1]},", span.end)
-        position = span.end if ends_field else max(found.start() + 1, span.end - _NAME_LENGTH_MAX)
-    return list(spans)
+def _names_secret(name: str) -> bool:
+    return is_password_option(name) if name.startswith("-") else is_secret_variable(name)
+
+
+def _end_of_bare_value(found: re.Match[str]) -> int:
+    """Return where a value without quotes ends. A comma, a semicolon or ``&`` is part of it, unless its name follows the same one."""
+    text = found.string
+    start, end = found.span("name")
+    before = text[max(0, start - _NAME_LENGTH_MAX) : end]
+    lead = before.rstrip(_NAME_CHARACTERS)
+    name = before[len(lead) :]
+    separator = _SEPARATORS.get(lead[-1:], "")
+    has_spaces = name.lower().endswith(_MAY_HAVE_SPACES) and not name.startswith("-") and separator != "&"
+    ending = _value_ending(separator, has_spaces=has_spaces).search(text, found.end())
+    return len(text) if ending is None else ending.start()
+
+
+@cache
+def _value_ending(separator: str, *, has_spaces: bool) -> re.Pattern[str]:
+    endings = [
+        r"[,;](?:\s|\Z)",
+        r"""\\{0,15}["'][)}\]]{0,8}(?:[,;:]?(?:\s|\Z)|,\\{0,15}["'{\[])""",  # The end of a string that the setting is in.
+        r"""[,;&][\w.-]{1,60}[=:]\\{0,15}["']""",  # A field with a quoted value.
+        r""",\\{0,15}["'][\w.-]{1,60}\\{0,15}["']:""",  # The next field of a JSON object.
+        r"[^\S ]| (?:\s|\Z|--?[a-zA-Z]|[\w.-]{1,60}[=:])" if has_spaces else r"\s",
+    ]
+    if separator:
+        endings.append(rf"{separator}[\w. -]{{1,60}}=")
+    return re.compile("|".join(endings))

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import PureWindowsPath
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.passwords import printed_passwords
+from kafkalab.engine.common.passwords import find_passwords
 from kafkalab.engine.common.texts import abridged
 from kafkalab.engine.telemetry.events import Event
 
@@ -136,7 +136,7 @@ class PrintedException(NamedTuple):
 
     def shortened(self, text: str, length_max: int) -> str:
         """Cut a text that quotes the message in the middle, or at the end if masking must still be able to find a secret in it."""
-        if len(text) > length_max and (self.secret_marks or printed_passwords(self.message)):
+        if len(text) > length_max and (self.secret_marks or find_passwords(self.message)):
             return f"{text[: length_max - 1]}…"
         return abridged(text, length_max)
 

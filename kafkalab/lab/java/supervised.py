@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import IO, Final
 
 from kafkalab.engine.common.config.properties import properties_text
-from kafkalab.engine.common.passwords import without_passwords
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 from kafkalab.lab.errors import HostError
@@ -129,11 +129,12 @@ class SupervisedProgram:
         return thread
 
     def _read(self, output: IO[bytes]) -> None:
+        secrets = own_secrets()
         with output:
             while raw := output.readline(LINE_BYTES_MAX):
                 # Mask passwords. Connect logs URLs that contain passwords, and a log line can end up in a saved recording if it is reported
                 # as the cause of a failure.
-                line = without_passwords(raw.decode(locale.getencoding(), errors="replace").rstrip())
+                line = secrets.mask(raw.decode(locale.getencoding(), errors="replace").rstrip())
                 with self._changed:
                     self._log.append(line)
                     if self._output is not None:

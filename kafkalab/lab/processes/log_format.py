@@ -7,8 +7,10 @@ import stat
 import sys
 import threading
 from contextlib import suppress
+from functools import cached_property
 from typing import Final
 
+from kafkalab.engine.common.known_secrets import KnownSecrets, own_secrets
 from kafkalab.engine.common.texts import one_line
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
@@ -18,14 +20,18 @@ FLUSH_WAIT_S: Final = 1.0
 
 class LineFormatter(logging.Formatter):
     """A log formatter that prevents log injection. Log messages can contain names chosen by clients, and these names must not be able to
-    forge log lines or send terminal control sequences.
+    forge log lines or send terminal control sequences. It also masks secrets.
     """
+
+    @cached_property
+    def _secrets(self) -> KnownSecrets:
+        return own_secrets()
 
     def formatMessage(self, record: logging.LogRecord) -> str:
         return one_line(super().formatMessage(record))
 
     def format(self, record: logging.LogRecord) -> str:
-        message, *traceback = super().format(record).split("\n")
+        message, *traceback = self._secrets.mask(super().format(record)).split("\n")
         return "\n".join([message, *(f"  {one_line(line)}" for line in traceback)])
 
 

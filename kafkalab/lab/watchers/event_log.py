@@ -9,6 +9,7 @@ from typing import Final
 
 from kafkalab.analysis.wording import WORDINGS, words_of
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, OWN_TOPIC_PREFIX
+from kafkalab.engine.common.known_secrets import KnownSecrets, own_secrets
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.telemetry.events import Event, PartitionChanged
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
@@ -36,6 +37,7 @@ class EventLog:
 
     def __init__(self, voice: Voice) -> None:
         self._voice = voice
+        self._secrets = own_secrets()
         self._lock = threading.Lock()
         self._counts: Counter[tuple[str, int, str]] = Counter()
         """Event counts for the current rate limit interval, keyed by event class, log level and subcategory."""
@@ -61,7 +63,7 @@ class EventLog:
             return
         # Defer formatting to the log handler. Lines that are filtered out are then never formatted, and a formatting error cannot propagate
         # into the node.
-        _log.log(level, "%s", _Line(event, self._voice))
+        _log.log(level, "%s", _Line(event, self._voice, self._secrets))
 
     def close(self) -> None:
         """End the current rate limit interval. Later events are logged without rate limiting."""
@@ -113,13 +115,14 @@ class EventLog:
 
 
 class _Line:
-    def __init__(self, event: Event, voice: Voice) -> None:
+    def __init__(self, event: Event, voice: Voice, secrets: KnownSecrets) -> None:
         self._event = event
         self._voice = voice
+        self._secrets = secrets
 
     def __str__(self) -> str:
         words = words_of(self._event, self._voice)
-        headline, *details = (_shortened(part) for part in (words.headline, *words.details))
+        headline, *details = (_shortened(self._secrets.mask(part)) for part in (words.headline, *words.details))
         node = f" node={self._event.node_id}" if self._event.node_id >= 0 else ""
         return one_line(f"[{type(self._event).__name__}{node}] {headline}{': ' if details else ''}{'; '.join(details)}")
 

@@ -45,7 +45,7 @@ class AuditSetup:
     given_names: Mapping[str, str] = field(default_factory=dict)
     """The names by which the user selected the faults, keyed by their current names."""
     secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
-    """The secrets that the program was given. JSON and JUnit reports mask them."""
+    """The secrets that the program was given. Reports mask them."""
 
     def given_name(self, fault_name: str) -> str:
         """Return the user's name for a fault. The user's scripts compare ``KAFKALAB_AUDIT_CASE`` with it."""

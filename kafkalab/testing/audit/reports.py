@@ -46,7 +46,7 @@ class Report:
     there is a result.
     """
     secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
-    """The secrets that the program was given. JSON and JUnit reports mask them."""
+    """The secrets that the program was given. Reports mask them."""
 
     def count(self, verdict: AuditVerdict) -> int:
         return sum(case.verdict is verdict for case in self.cases)

@@ -19,7 +19,7 @@ from kafkalab.engine.common.passwords import MASK
         ("connection.url", "jdbc:postgresql://db:5432/shop?user=a&password=b%20c&ssl=true", "jdbc:postgresql://db:5432/shop?user=a&password=*&ssl=true"),
         ("connection.url", "jdbc:sqlserver://db;PWD={a;b};user=c", "jdbc:sqlserver://db;PWD=*;user=c"),
         ("connection.url", "jdbc:oracle:thin:scott/tiger@db:1521:x", "jdbc:oracle:thin:scott/*@db:1521:x"),
-        ("http.body", '{"user": "a", "password": "b c"}', '{"user": "a", "password": *}'),
+        ("http.body", '{"user": "a", "password": "b c"}', '{"user": "a", "password": "*"}'),
         ("key.converter", "org.apache.kafka.connect.json.JsonConverter", "org.apache.kafka.connect.json.JsonConverter"),
     ],
 )  # fmt: skip

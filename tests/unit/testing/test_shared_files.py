@@ -17,6 +17,7 @@ from kafkalab.analysis.recording.recorder import Recorder
 from kafkalab.control.discovery import running_labs
 from kafkalab.control.mirror import LabMirror
 from kafkalab.engine.common.passwords import MASK
+from kafkalab.testing.report import failure_report
 from tests.support.audits import ROOT
 from tests.support.waiting import wait_for
 from tests.unit.analysis.recording.samples import content_of
@@ -71,9 +72,10 @@ def assert_masked_reports():
     assert_masked(ElementTree.tostring(ElementTree.parse("report.xml").getroot(), "unicode"))
 
 
-def test_exec_masks_its_recording_but_not_the_terminal_or_the_records():
+def test_exec_masks_its_recording_and_summary_but_not_the_output_or_the_records():
     output = run("exec", "--stacks", "--record", str(RECORDING), "--env", f"DB_PASSWORD={PASSWORD}")
     assert PASSWORD in output
+    assert_masked(output.partition("kafkalab exec: summary")[2])
     assert_masked(text_of(RECORDING))
     assert "password=in-a-record" in text_of(RECORDING)
 
@@ -87,13 +89,15 @@ def test_exec_can_leave_out_output_and_keep_the_records():
 
 
 def test_an_audit_masks_its_reports_and_recordings():
-    run("audit", "--json", "report.json", "--junit", "report.xml", "--record", str(RECORDING), "--env", f"DB_PASSWORD={PASSWORD}")
+    output = run("audit", "--json", "report.json", "--junit", "report.xml", "--record", str(RECORDING), "--env", f"DB_PASSWORD={PASSWORD}")
+    assert_masked(output)
     assert_masked_reports()
     assert_masked(text_of(Path("run-no-fault.kafkalab")))
 
 
 def test_an_exercise_masks_its_reports_and_recording():
-    run("exercise", "check", "--exercise", "send-orders", "--json", "report.json", "--junit", "report.xml", DB_PASSWORD=PASSWORD)
+    output = run("exercise", "check", "--exercise", "send-orders", "--json", "report.json", "--junit", "report.xml", DB_PASSWORD=PASSWORD)
+    assert_masked(output)
     assert_masked_reports()
     (recording,) = Path("last-check").iterdir()
     assert_masked(text_of(recording))
@@ -107,6 +111,7 @@ def test_a_viewer_that_connects_later_masks_what_it_saves():
                 wait_for(lambda: any(finding.exception for finding in lab.findings()), "the exception")
             finally:
                 process.terminate()
+        assert_masked(failure_report(lab, 0))
         (running,) = (each for each in running_labs() if each.url == lab.control_url)
         with closing(LabMirror(running)) as mirror, closing(Recorder(mirror.hub, About())) as recorder:
             mirror.start()

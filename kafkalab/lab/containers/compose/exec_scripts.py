@@ -10,7 +10,7 @@ from itertools import islice, pairwise
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.secret_names import NAME_END, OPTION, STEMS
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lab.containers.compose.commands import SCRIPT_LENGTH_MAX
 from kafkalab.lab.containers.compose.project import Project, Service
@@ -44,7 +44,6 @@ _BEYOND_TOOLS: Final = re.compile(
 )
 """The programs that a relay with tools still lacks, and the options that Kafka has removed."""
 _FIND_PORT: Final = translatable("PORT is chosen at the start, and is shown in the app or in the READY line. To set it, add --port.")
-_SECRET: Final = re.compile(rf"pass|{STEMS}|(?:{NAME_END}|pwd)(?<!--key)\s*=\s*(?!true|false)|(?<!\S){OPTION}\s", re.IGNORECASE)
 
 
 class _Use(NamedTuple):
@@ -140,7 +139,8 @@ def _on_host(command: Sequence[str], bootstrap: str) -> str:
         command = command[1:]
         program = _TOOL_CLASSES.get(command[0].rpartition(".")[2], "")
     arguments = _ADDRESS_OPTION.sub("", " ".join(["", *command[1:]]))
-    if _SECRET.search(arguments) or not arguments.isprintable():
+    words = [word.strip("\"'") for word in command]
+    if own_secrets().mask_command(words) != words or not arguments.isprintable():
         arguments = " …"
     if tool := _TOOL.fullmatch(program):
         return f"kafkalab {tool[1]} --bootstrap-server {bootstrap}{arguments}"

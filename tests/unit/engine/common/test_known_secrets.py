@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import time
 from urllib.parse import quote_plus
 
 import pytest
@@ -42,6 +43,14 @@ def given(**variables):
         "billing --db-password %s --verbose",
         "['billing', '--token', '%s']",
         "{'Authorization': 'Bearer %s'}",
+        "user=shop,password=%s,port=1",
+        "Config(password=%s, port=1)",
+        "password=%s user=shop",
+        "API_TOKEN=%s python billing.py",
+        '{"password":%s,"port":1}',
+        "billing --password=%s orders.csv",
+        "token=%s has expired",
+        '{"message":"password=%s","level":"info"}',
     ],
 )
 def test_a_password_is_recognized_by_its_surroundings(template):
@@ -61,6 +70,10 @@ def test_a_password_is_recognized_by_its_surroundings(template):
         "KeyError: 'token'",
         "http://localhost:8081/subjects",
         "max_tokens=100000",
+        "?token=&page=2",
+        "http://localhost:8081/users/a@example.com",
+        "http://[::1]:8081/users/a@example.com",
+        "billing --use-token -v",
     ],
 )
 def test_other_text_is_kept(text):
@@ -100,3 +113,22 @@ def test_a_password_from_a_url_or_an_argument_is_masked_on_its_own():
     secrets = given(DATABASE_URL="postgres://shop:made%40up@db")
     secrets.add_arguments(["billing", "--password", "first one", "--token=second&one"])
     assert secrets.mask("made@up, first one, second&one") == f"{MASK}, {MASK}, {MASK}"
+
+
+def test_a_script_is_kept_after_its_assignment():
+    assert KnownSecrets().mask_command(["sh", "-c", "DB_PASS=x python billing.py"])[2] == f"DB_PASS={MASK} python billing.py"
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(
+    "piece", ["password=", "password=a ", "token=a,", "://a:", "://a:b/", "pwd={", "pass\\", "--token ", "secret='", "a"]
+)
+def test_masking_takes_linear_time(piece):
+    def cpu_s(length):
+        text = "token://:" + piece * (length // len(piece))
+        started_s = time.thread_time()
+        KnownSecrets(["aaaaaab"]).mask_command([text])
+        return time.thread_time() - started_s
+
+    # Quadratic time would be 400 times as long.
+    assert cpu_s(60_000) < 100 * max(cpu_s(3_000), 0.005)

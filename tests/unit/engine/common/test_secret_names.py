@@ -4,7 +4,7 @@ import pytest
 
 from kafkalab.engine.common.config.secrets import SOUNDS_SECRET
 from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.passwords import MASK, printed_passwords, without_passwords
+from kafkalab.engine.common.passwords import MASK, find_passwords
 from kafkalab.lab.containers.compose.exec_scripts import exec_advice
 
 VALUE = "made-up"
@@ -31,7 +31,7 @@ def in_printed_command(name):
 
 
 def in_config_value(name):
-    return without_passwords(f"https://db/orders?{name}={VALUE}")
+    return KnownSecrets().mask(f"https://db/orders?{name}={VALUE}")
 
 
 def as_config(name):
@@ -79,7 +79,7 @@ def test_another_value_is_shown(shown, name):
 
 @pytest.mark.parametrize("text", ["order_key=17", "--property parse.key=true", "key: 17"])
 def test_the_key_of_a_record_stays_in_the_output(text):
-    assert printed_passwords(text) == []
+    assert find_passwords(text) == []
 
 
 @pytest.mark.parametrize("template", ["second_pass: password: %s", 'set_credentials("token", "%s")'])
