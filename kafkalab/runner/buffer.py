@@ -74,8 +74,11 @@ class OutputBuffer:
     def take_text(self) -> str:
         """Remove the contents, and return them after a line that says how much was dropped."""
         omitted_bytes, chunks = self.take()
-        notice = f"[{omitted_bytes:,} earlier bytes were left out]\n" if omitted_bytes else ""
         lines = b"".join(chunk.data for chunk in chunks).splitlines(keepends=True)
+        if omitted_bytes and len(lines) > 1:
+            # Masking would not recognize a secret whose start is missing.
+            omitted_bytes += len(lines.pop(0))
+        notice = f"[{omitted_bytes:,} earlier bytes were left out]\n" if omitted_bytes else ""
         return notice + "".join(map(decode_line, lines))
 
     def _drop_oldest(self) -> None:

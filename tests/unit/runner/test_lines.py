@@ -22,6 +22,12 @@ def test_a_buffer_keeps_the_end() -> None:
     assert buffer.take_text() == "[5,994 earlier bytes were left out]\nyyyyyylast"
 
 
+def test_a_line_that_has_lost_its_start_is_left_out() -> None:
+    buffer = OutputBuffer(10)
+    buffer.append(b"token=made-up\nlast\n")
+    assert buffer.take_text() == "[14 earlier bytes were left out]\nlast\n"
+
+
 @pytest.mark.parametrize(
     ("pieces", "expected"),
     [
