@@ -176,9 +176,9 @@ def test_a_running_consumer_that_resets_to_the_end_skips_at_once(lab: Lab, topic
     with closing(confluent.Consumer(config | {"fetch.wait.max.ms": 10, "log_level": 0})) as consumer:
         consumer.assign([confluent.TopicPartition(topic, 0)])
         assert len(consumer.consume(1, 120)) == 1
-        wait_for(lambda: lab.ledger(topic).groups[topic].fetched_again, "the report of its fetch")
+        wait_for(lambda: lab.ledger(topic).groups[topic].fetched_again > 0, "the report of its fetch")
         lab.add_rule("Fetch", topic=topic, error="OFFSET_NOT_AVAILABLE")
-        wait_for(lambda: lab.rules()[0].hits, "a rejected fetch")
+        wait_for(lambda: lab.rules()[0].hits > 0, "a rejected fetch")
         send(lab, topic, 6)
         lab.delete_records({f"{topic}-0": 4})
         lab.clear_rules()
