@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
 
+from kafkalab.engine.common.known_secrets import own_secrets
+
 if TYPE_CHECKING:
     from kafkalab.lab.containers.compose.cluster import ComposeCluster
     from kafkalab.lab.control_options import ControlOptions
@@ -268,7 +270,7 @@ def read_options(
 
             provide_jars(JavaKind.CONNECT, download=given["download"])
     except (ConfigError, HostError, ValueError) as e:
-        typer.echo(f"kafkalab {command}: {e}", err=True)
+        typer.echo(f"kafkalab {command}: {own_secrets().mask(str(e))}", err=True)
         raise typer.Exit(EXIT_USAGE) from None
     return options
 

@@ -135,7 +135,7 @@ def _end_of_bare_value(found: re.Match[str]) -> int:
 def _value_ending(separator: str, *, has_spaces: bool) -> re.Pattern[str]:
     endings = [
         r"[,;](?:\s|\Z)",
-        r"""\\{0,15}["'][)}\]]{0,8}(?:[,;:]?(?:\s|\Z)|,\\{0,15}["'{\[])""",  # The end of a string that the setting is in.
+        r"""\\{0,15}["'][)}\]]{0,8}(?:[,;:.]?(?:\s|\Z)|,\\{0,15}["'{\[])""",  # The end of a string that the setting is in.
         r"""[,;&][\w.-]{1,60}[=:]\\{0,15}["']""",  # A field with a quoted value.
         r""",\\{0,15}["'][\w.-]{1,60}\\{0,15}["']:""",  # The next field of a JSON object.
         r"[^\S ]| (?:\s|\Z|--?[a-zA-Z]|[\w.-]{1,60}[=:])" if has_spaces else r"\s",

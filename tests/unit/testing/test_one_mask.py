@@ -7,9 +7,11 @@ from dataclasses import replace
 
 import pytest
 import typer
+from typer.testing import CliRunner
 
 from kafkalab.analysis.recording.file import save_recording
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.cli import commands
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
 from kafkalab.connect.masking import PasswordMasker
@@ -162,6 +164,17 @@ def test_no_part_of_a_secret_argument_is_shared(places, words):
         places.exercise_terminal("", ["billing", *words]),
     ]
     assert [text for text in shown if not text or any(leak in text for leak in LEAKS)] == []
+
+
+@pytest.mark.parametrize(
+    "words",
+    [["ps", "--", "token=zq"], ["exec", "--brokers", "token=zq"], ["serve", "--config", "ssl.key.password:zq"], ["token=zq"]],
+)
+def test_a_usage_error_does_not_repeat_a_secret(words):
+    result = CliRunner().invoke(commands, words)
+    assert result.exit_code == 2
+    assert MASK in result.output
+    assert "zq" not in result.output
 
 
 def test_a_hint_cannot_set_the_mask_as_a_password():

@@ -50,6 +50,7 @@ def given(**variables):
         '{"password":%s,"port":1}',
         "billing --password=%s orders.csv",
         "token=%s has expired",
+        "Invalid variable 'DB PASSWORD=%s'. Use a name.",
         '{"message":"password=%s","level":"info"}',
     ],
 )
