@@ -11,6 +11,7 @@ import msgspec
 
 from kafkalab.control.guesses import SIMILARITY_MIN
 from kafkalab.control.operations import OPERATIONS, Operation
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.lab.arguments import SHOWN_MAX
 from kafkalab.lab.command import Command, Kind
@@ -41,12 +42,21 @@ def from_json(operation: Operation, body: bytes) -> dict[str, Any]:
 
 def from_strings(operation: Operation, pairs: Iterable[tuple[str, str]], spell: Spelling = str) -> dict[str, Any]:
     """Parse (name, value) pairs, converting each value to the type of its argument."""
-    values = {}
+    values: dict[str, object] = {}
     for name, value in pairs:
         if name in values:
             raise InvalidRequest(f"The argument {spell(name[:SHOWN_MAX])!r} was given more than once.")
-        values[name] = msgspec.Raw(msgspec.json.encode(value)) if name in _raw_names(operation) else value
+        values[name] = _from_string(operation, name, value)
     return _validated(operation, values, spell, strict=False)
+
+
+def _from_string(operation: Operation, name: str, text: str) -> object:
+    """Convert the values that msgspec would misread or not know. It converts or rejects the others."""
+    if name in _raw_names(operation):
+        return msgspec.Raw(msgspec.json.encode(text))
+    if name in operation.fields and _is_flag(operation.fields[name]) and (is_on := switch_value(text)) is not None:
+        return is_on
+    return text
 
 
 def from_text_command(body: bytes) -> tuple[Operation, dict[str, Any]]:
@@ -105,7 +115,9 @@ def _option_as_pair(operation: Operation, word: str, rest: deque[str]) -> str:
         raise InvalidRequest(f"Unknown option {option[:SHOWN_MAX]}. {advice}")
     if not has_value:
         if _is_flag(operation.fields[name]):
-            value = rest.popleft() if rest and rest[0].lower() in ("true", "false") else "true"
+            # A digit is the next argument, as in: delay --one-way 1 2 500
+            is_followed_by_value = bool(rest) and rest[0].isalpha() and switch_value(rest[0]) is not None
+            value = rest.popleft() if is_followed_by_value else "true"
         elif rest and not rest[0].startswith("--"):
             value = rest.popleft()
         else:

@@ -14,6 +14,7 @@ from types import MappingProxyType, NoneType
 from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin
 
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.classics import ALIASES as FAULT_ALIASES
 
@@ -37,12 +38,6 @@ STOP_TIMEOUT_S: Final = 30.0
 CLIENTS_NAME: Final = "clients"
 NONE_WORD: Final = "none"
 """The token that represents None in a text command."""
-_TRUE: Final = frozenset({"true", "yes"})
-_FALSE: Final = frozenset({"false", "no"})
-_WITH_LENIENT_FLAGS: Final = frozenset(
-    {"add_acl", "remove_acl", "elect_leaders", "delay", "lose", "slow", "move_replicas", "reset_offsets"}
-)
-"""The text commands that treat unrecognized flag values as False. Scripts written for version 0.1.0 may rely on this behavior."""
 
 NameOf = Callable[[int], str]
 """Returns a node's display name."""
@@ -114,7 +109,9 @@ class Parameter:
             case Kind.BROKERS:
                 return [int(part) for part in word.split(",")]
             case Kind.FLAG:
-                return word.lower() in _TRUE
+                if (is_on := switch_value(word)) is None:
+                    raise ValueError(f"{word!r} is neither true nor false")
+                return is_on
             case _:
                 if self.choices and FAULT_ALIASES.get(word, word) not in self.choices:
                     raise ValueError(f"{word!r} is not one of {', '.join(self.choices)}")
@@ -231,8 +228,6 @@ class Command:
                 if known is not None and known.kind is Kind.FLAG and not is_pair:
                     named[known.name] = True
                 elif known is not None and is_pair:
-                    if known.kind is Kind.FLAG and value.lower() not in _TRUE | _FALSE and self.name not in _WITH_LENIENT_FLAGS:
-                        raise ValueError(f"{value!r} is neither true nor false")
                     named[known.name] = known.read(value)
                 elif is_pair and settings is not None:
                     given[key] = None if value == NONE_WORD else value

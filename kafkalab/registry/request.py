@@ -10,6 +10,7 @@ from uuid import UUID
 
 import msgspec
 
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.registry.entries import AVRO, LATEST, NUMBER_MAX, Content, Json, without_nulls
 from kafkalab.registry.errors import Code, RegistryError
@@ -74,8 +75,10 @@ class Request:
         return [value for other, value in self.parameters if other == name]
 
     def flag(self, name: str) -> bool:
-        """Whether a boolean query parameter is true. Python clients send the value as ``True``, so that spelling is accepted too."""
-        return self.query.get(name, "").lower() == "true"
+        """Whether a boolean query parameter is true."""
+        if (is_on := switch_value(self.query.get(name, "false"))) is None:
+            raise RegistryError(HTTPStatus.BAD_REQUEST, f"The parameter '{name}' must be true or false.")
+        return is_on
 
     def page[T](self, items: list[T]) -> list[T]:
         """Apply the ``offset`` and ``limit`` parameters to a list."""

@@ -10,6 +10,7 @@ import pytest
 
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
 from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.host.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 
@@ -36,7 +37,8 @@ def leave_recording(lab: Lab, item: pytest.Item, call: pytest.CallInfo[None], fi
 
 
 def _recordings_dir(config: pytest.Config) -> Path:
-    if named := config.getini("kafkalab_recordings"):
+    named = config.getini("kafkalab_recordings")
+    if named and switch_value(named) is None:
         return Path(config.rootpath, named)
     # pytest's cache plugin may be disabled.
     cache: pytest.Cache | None = getattr(config, "cache", None)

@@ -178,7 +178,9 @@ def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
 
 
 def _is_recorded(config: pytest.Config) -> bool:
-    return bool(config.getini("kafkalab_recordings") != "off")
+    from kafkalab.engine.common.switches import switch_value
+
+    return switch_value(config.getini("kafkalab_recordings")) is not False
 
 
 def _ini_options(config: pytest.Config) -> dict[str, Any]:

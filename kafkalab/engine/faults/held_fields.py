@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from kafkalab.engine.common.config.secrets import is_secret_config
 from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.rule_checks import INT32_MAX, InvalidRule, check_number
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
@@ -37,7 +38,6 @@ _RANGES: Final[Mapping[str, tuple[float, float]]] = {
     "timedelta_i64": (-(2**63), 2**63 - 1),
     "float64": (-1e308, 1e308),
 }
-_FLAGS: Final = {"true": True, "false": False}
 _TOPIC_RESOURCE: Final = 2
 
 _Setter = Callable[[FieldValue], None]
@@ -160,7 +160,7 @@ def _checked_value(field: HeldField, value: Any) -> FieldValue:
     if value is None and field.nullable:
         return None
     if field.kafka_type == "bool":
-        flag = _FLAGS.get(str(value).lower())
+        flag = switch_value(str(value))
         if flag is None:
             raise InvalidRule(translatable("{name} must be true or false, not {value}.").format(name=field.path, value=repr(value)))
         return flag

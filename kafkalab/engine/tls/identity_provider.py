@@ -12,6 +12,7 @@ from urllib.parse import quote_plus, urlencode, urlsplit
 from urllib.request import Request, url2pathname, urlopen
 
 from kafkalab.engine.common.config.definition import ConfigError
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.engine.tls.contexts import https_context
 from kafkalab.engine.tls.http_responses import body_chunks, retry_while_busy
@@ -21,6 +22,7 @@ ANSWER_BYTES_MAX: Final = 1 << 20
 TIMEOUT_S: Final = 10.0
 BUSY_WAIT_MAX_S: Final = 2.0
 _CLIENT_ID: Final = "sasl.oauthbearer.client.credentials.client.id"
+_URLENCODE: Final = "sasl.oauthbearer.header.urlencode"
 _CLIENT_SECRET: Final = "sasl.oauthbearer.client.credentials.client.secret"
 
 
@@ -82,7 +84,9 @@ def fetch_token(settings: Mapping[str, str], options: Mapping[str, str]) -> str 
     credentials = [settings.get(_CLIENT_ID) or options.get("clientId", ""), settings.get(_CLIENT_SECRET) or options.get("clientSecret", "")]
     if not all(credentials):
         raise ConfigError(_CLIENT_ID, None, f"{TOKEN_URL} needs {_CLIENT_ID} and {_CLIENT_SECRET}")
-    if settings.get("sasl.oauthbearer.header.urlencode", "").lower() == "true":
+    if (is_encoded := switch_value(settings.get(_URLENCODE, "false"))) is None:
+        raise ConfigError(_URLENCODE, settings[_URLENCODE], "Expected value to be either true or false")
+    if is_encoded:
         credentials = [quote_plus(part) for part in credentials]
     form = {"grant_type": "client_credentials"}
     if scope := settings.get("sasl.oauthbearer.scope") or options.get("scope"):

@@ -8,6 +8,8 @@ from typing import Final
 
 import platformdirs
 
+from kafkalab.engine.common.switches import switch_value
+
 KEEP_OUTPUT: Final = "keep_output"
 """The settings key that controls whether the output of programs is saved beside the cluster's data."""
 
@@ -22,4 +24,4 @@ def is_output_wanted() -> bool:
     parser = ConfigParser(interpolation=None, strict=False)
     with suppress(ConfigError, UnicodeError):
         parser.read(settings_path(), encoding="utf-8")
-    return parser.get("General", KEEP_OUTPUT, fallback="true") != "false"
+    return switch_value(parser.get("General", KEEP_OUTPUT, fallback="true")) is not False

@@ -127,7 +127,9 @@ def _without_stray_keys(settings: Mapping[str, str]) -> Mapping[str, str]:
     """Remove ZooKeeper settings from a KRaft node's config, unless the node is migrating. Old config files often still contain these
     settings.
     """
-    has_roles, migrates = settings.get("process.roles", "").strip(), settings.get(MIGRATES, "").strip().lower() == "true"
+    has_roles = settings.get("process.roles", "").strip()
+    # An invalid value stays in the config, so that it is rejected.
+    migrates = settings.get(MIGRATES, "false").strip().lower() != "false"
     if not has_roles or (migrates and has_roles == CONTROLLER):
         return settings
     if stray := sorted(settings.keys() & ZOOKEEPER_CONFIGS.keys()):

@@ -9,18 +9,28 @@ from typing import Final
 import psutil
 
 from kafkalab.analysis.stacks.schedule import SampleSchedule, StalledProcess
+from kafkalab.engine.common.switches import switch_value
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import StackSampled
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.java import JavaProgramKey
 from kafkalab.engine.telemetry.running_clock import running_s
+from kafkalab.lab.errors import HostError
 from kafkalab.lab.nodes.node_supervisor import wall_ms
 
 SWITCH_VARIABLE: Final = "KAFKALAB_STACKS"
 FAILURES_KEPT_MAX: Final = 100
 CLOCK_TOLERANCE_MS: Final = 2_000
 """The system reports a process's start time only roughly."""
+
+
+def _is_sampling_on() -> bool:
+    text = os.environ.get(SWITCH_VARIABLE, "").strip()
+    if (is_on := switch_value(text or "on")) is None:
+        raise HostError(translatable("{name} must be true or false, not {value}.").format(name=SWITCH_VARIABLE, value=repr(text)))
+    return is_on
 
 
 class StackWatch:
@@ -32,7 +42,7 @@ class StackWatch:
     def __init__(self, hub: TelemetryHub, request_stack: Callable[[int], object]) -> None:
         self._hub = hub
         self._request_stack = request_stack
-        self._is_on = os.environ.get(SWITCH_VARIABLE, "").strip().lower() not in ("0", "off", "false", "no")
+        self._is_on = _is_sampling_on()
         self._lock = threading.Lock()
         self._closing = threading.Event()
         self._schedule = SampleSchedule()

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, Option
@@ -54,7 +55,10 @@ def hint_at_unknown(call: ToolCall, properties: Mapping[str, str], known: Collec
 
 def is_true(properties: Mapping[str, str], name: str, default: str = "false") -> bool:
     """Read a boolean property."""
-    return properties.get(name, default).strip().lower() == "true"
+    text = properties.get(name, default)
+    if (is_on := switch_value(text)) is None:
+        raise UsageError(f"{name} must be true or false, not {text!r}.")
+    return is_on
 
 
 def simple_name(java_class: str) -> str:

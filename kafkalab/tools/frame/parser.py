@@ -5,6 +5,7 @@ from collections import deque
 from collections.abc import Sequence
 from typing import Final
 
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import Arguments, Option
@@ -35,7 +36,16 @@ def parse(tool: ToolCommand, words: Sequence[str], arguments: Arguments) -> Tool
             option = _find(options, name, word.partition("=")[0], tool.argparse)
             if equals and not option.value and tool.argparse:
                 raise UsageError(f"argument --{option.name}: ignore implicit argument '{value}'")
-            arguments.given += [(option.name, argument) for argument in ([value] if equals else _take_values(option, rest, tool.argparse))]
+            if equals:
+                values: list[str | None] = [value]
+            elif not option.value and _is_followed_by_switch_value(tool, command, rest):
+                values = [rest.popleft()]
+            else:
+                values = _take_values(option, rest, tool.argparse)
+            if option.value:
+                arguments.given += [(option.name, argument) for argument in values]
+            elif _is_switched_on(option, values[0]):
+                arguments.given.append((option.name, None))
         elif command.subcommands:
             arguments.subcommand = _subcommand(command, word)
             command = command.subcommands[arguments.subcommand]
@@ -73,6 +83,19 @@ def _find(options: Sequence[Option], name: str, word: str, argparse: bool) -> Op
         return longer.popitem()[1]
     hint = _RETIRED.get(name) or did_you_mean(name, [option.name for option in options], "--")
     raise UsageError(f"unrecognized arguments: '{word}'" if argparse else f"{name} is not a recognized option", hint=hint)
+
+
+def _is_followed_by_switch_value(tool: ToolCommand, command: ToolCommand, rest: deque[str]) -> bool:
+    ignores_words = not (tool.argparse or command.subcommands or command.takes_words or command.passes_rest)
+    return ignores_words and bool(rest) and switch_value(rest[0]) is not None
+
+
+def _is_switched_on(option: Option, value: str | None) -> bool:
+    """jopt-simple ignores the value, so Kafka's tools take ``--execute=false`` for ``--execute``."""
+    is_on = True if value is None else switch_value(value)
+    if is_on is None:
+        raise UsageError(f"The value of --{option.name} must be true or false", hint=f"--{option.name} needs no value.")
+    return is_on
 
 
 def _take_values(option: Option, rest: deque[str], argparse: bool) -> list[str | None]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.text_files import input_lines
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
@@ -102,7 +103,9 @@ class ZooKeeperShell:
             case ("printwatches",):
                 call.print(f"printwatches is {'on' if self._prints_watches else 'off'}")
             case ("printwatches", switch, *_):
-                self._prints_watches = switch == "on"
+                if (is_on := switch_value(switch)) is None:
+                    raise ToolError("printwatches on|off")
+                self._prints_watches = is_on
             case _ if self._session.state in ("CLOSED", "AUTH_FAILED"):
                 raise ToolError("Not connected", hint="Run connect to open a new session.")
             case ("addauth",):

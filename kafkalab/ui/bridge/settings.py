@@ -6,6 +6,7 @@ from typing import Final
 
 from PySide6.QtCore import QByteArray, QSettings
 
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.lab.saved import preferences
 from kafkalab.ui.bridge.saved_items import FILE_NAME, OLD_KEYS, SavedItems
 
@@ -41,10 +42,8 @@ class WindowSettings:
 
     def flag(self, key: str, default: bool) -> bool:
         """Read a boolean setting."""
-        value = self._value(key, default)
-        if isinstance(value, bool):
-            return value
-        return {"true": True, "false": False}.get(str(value).lower(), default)
+        is_on = switch_value(str(self._value(key, default)))
+        return default if is_on is None else is_on
 
     def number(self, key: str, default: float, low: float, high: float) -> float:
         """Read a numeric setting that must be between ``low`` and ``high``."""

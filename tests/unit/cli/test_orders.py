@@ -56,7 +56,7 @@ def test_the_wrong_word_of_a_text_command_is_named(word: str) -> None:
         parse_order(f"add-rule Produce topic=orders {word}")
 
 
-def test_the_text_commands_of_the_first_release_read_any_other_flag_value_as_false() -> None:
+def test_a_text_command_reads_the_value_of_a_flag() -> None:
     assert parse_order("delay 1 2 5 one-way=0").values["one_way"] is False
     assert [parse_order(f"switch-rule 1 on={word}").values["on"] for word in ("True", "yes", "false", "NO")] == [True, True, False, False]
 

@@ -9,6 +9,7 @@ from typing import Final
 import yaml
 
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.lab.containers.compose.commands import calls_of, option_values, script_of
 from kafkalab.lab.containers.compose.images import Image
 from kafkalab.lab.containers.compose.mounts import Unreadable
@@ -44,8 +45,17 @@ def as_kafka(service: Service, services: Sequence[Service]) -> Service:
         "KAFKA_ADVERTISED_LISTENERS": ",".join(map(_listener, _values(service, "advertise-kafka-addr"))),
     }
     properties, errors = _properties(service, services), list(service.errors)
-    has_sasl = properties.get("enable_sasl") == ["true"]
-    has_authorizer = properties.get("kafka_enable_authorization", ["true"] if has_sasl else []) == ["true"]
+
+    def is_on(name: str, *, default: bool) -> bool:
+        text = " ".join(properties.get(name, ()))
+        if text in ("", "null", "~"):
+            return default
+        if (value := switch_value(text)) is None:
+            errors.append(f"Service {service.name}: {name} must be true or false, not {text!r}.")
+        return bool(value)
+
+    has_sasl = is_on("enable_sasl", default=False)
+    has_authorizer = is_on("kafka_enable_authorization", default=has_sasl)
     if has_sasl:
         names = re.findall(r"([\w.-]+)://", variables["KAFKA_LISTENERS"] + "," + variables["KAFKA_ADVERTISED_LISTENERS"])
         variables["KAFKA_LISTENER_SECURITY_PROTOCOL_MAP"] = ",".join(

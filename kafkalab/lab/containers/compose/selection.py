@@ -9,6 +9,7 @@ from typing import Final
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import parse_properties
 from kafkalab.engine.common.endpoints import is_loopback, is_wildcard
+from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.containers.compose.commands import calls_of, overrides_of, script_of
 from kafkalab.lab.containers.compose.document import ComposeError
@@ -111,7 +112,7 @@ class Member:
     @property
     def declares_kraft(self) -> bool:
         """Whether the variables select KRaft mode."""
-        return "process.roles" in self.values and self.values.get("enable.kraft", "").lower() not in ("no", "false")
+        return "process.roles" in self.values and switch_value(self.values.get("enable.kraft", "")) is not False
 
     @property
     def kraft_roles(self) -> tuple[Role, ...]:

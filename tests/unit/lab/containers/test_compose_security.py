@@ -258,8 +258,9 @@ def test_skipped_commands_are_named(snapshot: SnapshotAssertion) -> None:
     assert list(report.warnings) == snapshot and not options.access.passwords and SECRET not in str(report)
 
 
-def test_redpanda_with_sasl() -> None:
-    write("bootstrap.yml", "enable_sasl: true\nsuperusers:\n  - ann\n")
+@pytest.mark.parametrize("switch", ["true", "Yes"])
+def test_redpanda_with_sasl(switch: str) -> None:
+    write("bootstrap.yml", f"enable_sasl: {switch}\nsuperusers:\n  - ann\n")
     service = redpanda("redpanda start --kafka-addr out://:7000", "7000:7000")
     service |= {"volumes": ["./bootstrap.yml:/etc/redpanda/.bootstrap.yaml"], "environment": {"RP_BOOTSTRAP_USER": f"ann:{SECRET}"}}
     options = planned(kafka=service).options

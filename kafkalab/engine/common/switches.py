@@ -1,0 +1,13 @@
+"""Reads the value of a switch from text. Kafka's own configs are stricter, and accept only ``true`` and ``false``."""
+
+from typing import Final
+
+_VALUES: Final = {
+    **dict.fromkeys(("true", "yes", "on", "1"), True),
+    **dict.fromkeys(("false", "no", "off", "0"), False),
+}
+
+
+def switch_value(text: str) -> bool | None:
+    """Return None for an unknown spelling. A caller must not take that for false, because ``dry-run=ture`` would then make the change."""
+    return _VALUES.get(text.strip().lower())
