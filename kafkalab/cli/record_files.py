@@ -1,6 +1,7 @@
 """The options of ``kafkalab import`` and ``kafkalab export``. The implementation is in :mod:`kafkalab.cli.record_transfer`."""
 
 import io
+import os
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -23,7 +24,12 @@ def _format_list(names: Sequence[str]) -> str:
 Topic = Annotated[str, typer.Option("--topic", "-t", help="Name of an existing topic.")]
 Bootstrap = Annotated[
     str | None,
-    typer.Option("--bootstrap-server", "-b", metavar="HOST:PORT", envvar="KAFKA_BOOTSTRAP_SERVERS", help="Bootstrap servers."),
+    typer.Option(
+        "--bootstrap-server",
+        "-b",
+        metavar="HOST:PORT",
+        help="Bootstrap servers (default: $KAFKA_BOOTSTRAP_SERVERS, for an import only if it names one of your KafkaLab clusters).",
+    ),
 ]
 CommandConfig = Annotated[Path | None, typer.Option("--command-config", metavar="FILE", help="Client properties for TLS and SASL.")]
 KeyFormat = Annotated[
@@ -90,9 +96,11 @@ def import_file(
     from kafkalab.cli import record_transfer
     from kafkalab.engine.record.compression import Codec
     from kafkalab.records.files.options import NO_HEADER, ImportOptions, RowLayout, names_in
+    from kafkalab.tools.frame.default_address import VARIABLE
 
-    bootstrap = given_bootstrap or ""
-    if not dry_run:
+    if dry_run:
+        bootstrap = os.environ.get(VARIABLE, "") if given_bootstrap is None else given_bootstrap
+    else:
         bootstrap = _address("import", topic, given_bootstrap)
     # Reject NaN, which Typer's range check lets through.
     if not rate <= _RATE_MAX:

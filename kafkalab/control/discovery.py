@@ -107,7 +107,8 @@ def why_incompatible(lab: RunningLab) -> str:
 
 def normalized_addresses(bootstrap_servers: str) -> set[str]:
     """Split a list of broker addresses, and normalize the addresses for comparison."""
-    return {address.strip().lower().replace("localhost:", f"{LOOPBACK}:") for address in bootstrap_servers.split(",")}
+    addresses = (address.rpartition("://")[2].strip().lower() for address in bootstrap_servers.split(","))
+    return {address.replace("localhost:", f"{LOOPBACK}:") for address in addresses}
 
 
 def remove_unused_directory() -> None:

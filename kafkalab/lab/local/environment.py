@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from kafkalab.lab.local.cluster import BaseCluster
-from kafkalab.lab.runs.environment import ClusterEnvironment, address_variables
+from kafkalab.lab.runs.environment import OWN_CLUSTER_VARIABLE, ClusterEnvironment, address_variables
 
 
 def environment_of(cluster: BaseCluster, control_variables: Mapping[str, str]) -> ClusterEnvironment:
@@ -11,7 +11,7 @@ def environment_of(cluster: BaseCluster, control_variables: Mapping[str, str]) -
     addresses = address_variables(
         zookeeper=cluster.zookeeper_connect, schema_registry=cluster.schema_registry_url, connect=connect_url_of(cluster)
     )
-    variables = {**cluster.client_environment(), **control_variables, **addresses}
+    variables = {**cluster.client_environment(), **control_variables, **addresses, OWN_CLUSTER_VARIABLE: cluster.bootstrap_servers}
     if cluster.schema_registry_url:
         variables |= {f"SCHEMA_REGISTRY_{key.upper().replace('.', '_')}": value for key, value in cluster.schema_registry_config().items()}
     return ClusterEnvironment(cluster.bootstrap_servers, cluster.cluster_id, cluster.zookeeper_connect, variables)

@@ -5,7 +5,10 @@ from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
 BOOTSTRAP: Final = "{bootstrap}"
-DEFAULT_TEMPLATES: Final[Mapping[str, str]] = {"KAFKA_BOOTSTRAP_SERVERS": BOOTSTRAP}
+BOOTSTRAP_VARIABLE: Final = "KAFKA_BOOTSTRAP_SERVERS"
+OWN_CLUSTER_VARIABLE: Final = "KAFKALAB_OWN_CLUSTER"
+"""Holds the addresses of the cluster that KafkaLab started for a process. The tools may change that cluster without being told to."""
+DEFAULT_TEMPLATES: Final[Mapping[str, str]] = {BOOTSTRAP_VARIABLE: BOOTSTRAP}
 UNBUFFERED: Final[Mapping[str, str]] = {"PYTHONUNBUFFERED": "1"}
 """On a pipe, Python would hold back what it prints, and lose it when it is killed."""
 

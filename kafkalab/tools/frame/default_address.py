@@ -10,8 +10,8 @@ if TYPE_CHECKING:
 
 VARIABLE: Final = "KAFKA_BOOTSTRAP_SERVERS"
 EXPLANATION: Final = (
-    f"Without --bootstrap-server, the address is ${VARIABLE}. If that is not set, an action that only reads uses the one running "
-    "KafkaLab cluster."
+    f"Without --bootstrap-server, an action that only reads uses ${VARIABLE}, or else the one running KafkaLab cluster. An action that "
+    "changes something uses that variable only if it names one of your KafkaLab clusters."
 )
 _GROUP_CHANGE: Final = "Reading in a group changes it: the consumer joins the group and, by default, commits its offsets."
 _OTHER_TARGETS: Final = ("bootstrap-server", "bootstrap-controller", "zookeeper")
@@ -38,25 +38,37 @@ def default_address(words: Sequence[str], position: int, *, only_reads: bool, ch
     :param position: where the address belongs among the words.
     :param change: a sentence that says what the command changes, if that is not obvious.
     """
-    if (address := os.environ.get(VARIABLE)) is not None:
-        if not address.strip():
-            return DefaultAddress(message=f"{VARIABLE} is empty. Check for an unset shell variable.")
-        return DefaultAddress(address, f"Using {address} from {VARIABLE}.")
+    named = os.environ.get(VARIABLE)
+    if named is not None and not named.strip():
+        return DefaultAddress(message=f"{VARIABLE} is empty. Check for an unset shell variable.")
+    if named and (only_reads or _is_own_cluster(named)):
+        return DefaultAddress(named, f"Using {named} from {VARIABLE}.")
     from kafkalab.control.discovery import running_labs
     from kafkalab.control.guesses import command_line
 
     labs = running_labs()
-    if not labs:
+    if not labs and not named:
         return DefaultAddress(message="No KafkaLab cluster is running. Add --bootstrap-server HOST:PORT, or start one: kafkalab serve")
     if only_reads and len(labs) == 1:
         address = labs[0].bootstrap_servers
         return DefaultAddress(address, f"Using the running KafkaLab cluster {labs[0].name!r} at {address}.")
+    choices = [(lab.bootstrap_servers.partition(",")[0], lab.name) for lab in labs]
+    if named:
+        choices.append((named, VARIABLE))
+        change = f"{VARIABLE} does not name one of your KafkaLab clusters. {change}".rstrip()
     refusal = f"{change} A change needs an explicit address. Run:".lstrip()
     lines = ["Several KafkaLab clusters are running. Choose one:" if only_reads else refusal]
-    for lab in labs:
-        complete = command_line([*words[:position], "--bootstrap-server", lab.bootstrap_servers.partition(",")[0], *words[position:]])
-        lines.append(f"  {complete}" if len(labs) == 1 else f"  {complete}  # {lab.name}")
+    for address, name in choices:
+        complete = command_line([*words[:position], "--bootstrap-server", address, *words[position:]])
+        lines.append(f"  {complete}" if len(choices) == 1 else f"  {complete}  # {name}")
     return DefaultAddress(message="\n".join(lines))
+
+
+def _is_own_cluster(address: str) -> bool:
+    # Imported lazily, because a tool that only reads does not need it.
+    from kafkalab.control.own_clusters import is_own_cluster
+
+    return is_own_cluster(address)
 
 
 def address_for_tool(name: str, words: Sequence[str], tool: ToolCommand, call: ToolCall) -> DefaultAddress:

@@ -11,15 +11,16 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.client import powershell
+from kafkalab.control.discovery import lab_at
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.lab.processes.variables import path_entries, set_path_entries
+from kafkalab.lab.runs.environment import BOOTSTRAP_VARIABLE, OWN_CLUSTER_VARIABLE
 from kafkalab.ui.bridge.editors import find_program
 from kafkalab.ui.bridge.start_scripts import remove_start_script, write_start_script
 from kafkalab.ui.bridge.user_environment import user_environment
 
 _log = logging.getLogger(__name__)
 
-ADDRESS_VARIABLE: Final = "KAFKA_BOOTSTRAP_SERVERS"
 START_S: Final = 2.0
 """A terminal that has not failed within this time counts as open. Some keep running, and others hand over to a server and exit."""
 _LINUX_TERMINALS: Final[Mapping[str, tuple[str, ...]]] = {
@@ -59,11 +60,21 @@ class TerminalSetup(NamedTuple):
     """The directory to put first on ``PATH``."""
     bootstrap_servers: str
     greeting: str
+    is_own_cluster: bool = False
+    """Whether KafkaLab runs the cluster, as opposed to being attached to it as a client."""
+
+    def variables(self) -> dict[str, str]:
+        """Return the variables that name the cluster."""
+        variables = {BOOTSTRAP_VARIABLE: self.bootstrap_servers}
+        # The terminal can outlive the cluster, whose port may then lead elsewhere. So prefer the list of running clusters as proof.
+        if self.is_own_cluster and lab_at(self.bootstrap_servers) is None:
+            variables[OWN_CLUSTER_VARIABLE] = self.bootstrap_servers
+        return variables
 
     @property
     def lines(self) -> tuple[str, str]:
         """The lines to print above the first prompt."""
-        return self.greeting, one_line(f"{ADDRESS_VARIABLE}={self.bootstrap_servers}")
+        return self.greeting, one_line(f"{BOOTSTRAP_VARIABLE}={self.bootstrap_servers}")
 
 
 def open_terminal(setup: TerminalSetup) -> None:
@@ -75,12 +86,12 @@ def open_terminal(setup: TerminalSetup) -> None:
     environment = user_environment()
     environment |= {name: os.environ[name] for name in _DESKTOP_VARIABLES if name in os.environ}
     if sys.platform == "win32":
-        environment[ADDRESS_VARIABLE] = setup.bootstrap_servers
+        environment |= setup.variables()
         set_path_entries(environment, "PATH", [str(setup.commands), *path_entries(environment, "PATH")])
         if not _start(windows_command(setup), environment):
             raise NoTerminalError(translatable("PowerShell could not be started."))
     else:
-        script = write_start_script(setup.commands, {ADDRESS_VARIABLE: setup.bootstrap_servers}, setup.lines)
+        script = write_start_script(setup.commands, setup.variables(), setup.lines)
         if not any(_start(command, environment) for command in posix_commands(str(script), environment.get("TERMINAL", ""))):
             remove_start_script(script)
             raise NoTerminalError(translatable("No terminal could be started. Install one, or name yours in the TERMINAL variable."))

@@ -193,3 +193,21 @@ def test_naming_a_service_enables_its_profile() -> None:
 
 def test_values_of_options_are_not_services() -> None:
     assert named_services(["-d", "--exit-code-from", "tests", "billing", "--pull=always", "ui", "-t", "3"]) == ["billing", "ui"]
+
+
+@pytest.mark.integration
+def test_a_service_that_runs_the_tools_against_the_relays_may_change_the_cluster(config: Config, tmp_path: Path) -> None:
+    def service(command: str, address: str) -> dict[str, object]:
+        return {"image": "python", "command": command, "environment": [f"KAFKA_BOOTSTRAP_SERVERS={address}"]}
+
+    services = {
+        "seed": service("kafkalab import orders.csv --topic orders", "events:9092"),
+        "publish": service("kafkalab import orders.csv --topic orders", "staging:9092"),
+        "shop": service("python shop.py", "events:9092"),
+    }
+    Path("compose.override.yaml").write_text(json.dumps({"services": services}), encoding="utf-8")
+    override = printed()
+    (tmp_path / "override.yaml").write_text(override, encoding="utf-8")
+    merged = config(*command_in(override, 2)[2:-2], str(tmp_path / "override.yaml"))["services"]
+    assert merged["seed"]["environment"] == {"KAFKA_BOOTSTRAP_SERVERS": "events:9092", "KAFKALAB_OWN_CLUSTER": "events:9092"}
+    assert list(merged["publish"]["environment"]) == list(merged["shop"]["environment"]) == ["KAFKA_BOOTSTRAP_SERVERS"]

@@ -9,6 +9,8 @@ from typer.testing import CliRunner
 from kafkalab import Lab
 from kafkalab.cli import commands
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
+from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, OWN_CLUSTER_VARIABLE
+from kafkalab.testing.environment import variables_of
 from kafkalab.tools import launch
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.default_address import VARIABLE, DefaultAddress, address_for_tool
@@ -39,7 +41,8 @@ CHANGES = [
 @pytest.fixture
 def register(tmp_path, monkeypatch):
     monkeypatch.setenv(DIRECTORY_VARIABLE, str(tmp_path / "labs"))
-    monkeypatch.delenv(VARIABLE, raising=False)
+    for name in (VARIABLE, OWN_CLUSTER_VARIABLE, "KAFKALAB_URL"):
+        monkeypatch.delenv(name, raising=False)
     fields = {"name": "shop", "source": "serve", "pid": 1, "started_ms": 0, "cluster_id": "", "url": "", "token": "", "version": ""}
     with ExitStack() as stack:
         yield lambda address: stack.enter_context(closing(Registration(RunningLab(bootstrap_servers=address, **fields))))
@@ -53,11 +56,58 @@ def choice(line):
         return address_for_tool(name, words, tool, call)
 
 
-@pytest.mark.parametrize("line", READS + CHANGES)
-def test_the_variable_applies_to_every_action(line, register, monkeypatch):
+@pytest.mark.parametrize("line", READS)
+def test_a_read_uses_the_variable(line, register, monkeypatch):
     register("lab:1")
     monkeypatch.setenv(VARIABLE, "other:1")
     assert choice(line).address == "other:1"
+
+
+@pytest.mark.parametrize("line", CHANGES)
+def test_a_change_does_not_go_to_a_foreign_cluster_in_the_variable(line, register, monkeypatch):
+    monkeypatch.setenv(VARIABLE, "other:1")
+    name, _, options = line.partition(" ")
+    default = choice(line)
+    assert default.address == ""
+    assert default.message.endswith(f"\n  kafkalab {name} --bootstrap-server other:1 {options}")
+
+
+@pytest.mark.parametrize("is_listed", [True, False])
+@pytest.mark.parametrize(
+    ("named", "is_used"),
+    [("127.0.0.1:1,lab:2", True), ("PLAINTEXT://localhost:1", True), ("lab:3", False), ("lab:2,other:2", False), (",", False)],
+)
+def test_a_change_uses_the_variable_if_all_of_it_names_an_own_cluster(named, is_used, is_listed, register, monkeypatch):
+    if is_listed:
+        register("127.0.0.1:1,lab:2")
+    else:
+        monkeypatch.setenv(OWN_CLUSTER_VARIABLE, "127.0.0.1:1,lab:2")
+    monkeypatch.setenv(VARIABLE, named)
+    assert choice("topics --delete --topic a").address == (named if is_used else "")
+
+
+@pytest.mark.integration
+def test_a_cluster_is_recognized_by_its_environment_and_by_a_broker_that_was_added(register, monkeypatch, tmp_path):
+    def is_used(**variables):
+        with monkeypatch.context() as patch:
+            for name, value in variables.items():
+                patch.setenv(name, value)
+            return bool(choice("topics --delete --topic a").address)
+
+    with Lab(brokers=1, controllers=1, port=0, control=True) as lab:
+        lab.add_broker()
+        address = {VARIABLE: lab.bootstrap_servers}
+        assert is_used(**address)
+        monkeypatch.setenv(DIRECTORY_VARIABLE, str(tmp_path / "none"))
+        assert not is_used(**address)
+        assert is_used(**address, KAFKALAB_URL=lab.control_url, KAFKALAB_TOKEN=lab.control_token)
+        assert is_used(**variables_of(lab, DEFAULT_TEMPLATES) | {"KAFKALAB_URL": ""})
+
+
+def test_import_does_not_write_to_a_foreign_cluster_in_the_variable(register):
+    result = CliRunner().invoke(commands, "import - --topic orders", env={VARIABLE: "127.0.0.1:1"})
+    assert result.exit_code == 2
+    assert "--bootstrap-server 127.0.0.1:1" in result.stderr
 
 
 @pytest.mark.parametrize("line", READS)

@@ -6,6 +6,7 @@ import os
 import shlex
 import textwrap
 from collections.abc import Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from types import MappingProxyType
 from typing import Final
@@ -16,6 +17,7 @@ from kafkalab.engine.common.endpoints import is_loopback
 from kafkalab.lab.containers.compose.project import Project
 from kafkalab.lab.containers.compose.relays import DOCKER_HOST, Relay, relay_source
 from kafkalab.lab.containers.docker.project_options import ProjectOptions
+from kafkalab.lab.runs.environment import BOOTSTRAP_VARIABLE, OWN_CLUSTER_VARIABLE
 
 RELAY_IMAGE: Final = "python:3.15-alpine"
 RELAY_LABEL: Final = "kafkalab.relay"
@@ -76,8 +78,27 @@ def override_text(
         lines.append(f"  {_flow(relay.service)}:")
         lines += [f"    {name}: !override {_flow(value)}" for name, value in own.items()]
         lines += [f"    {_flow(name)}: !reset null" for name in reset]
+    for name, addresses in _tool_users(project, relays).items():
+        lines += [f"  {_flow(name)}:", f"    environment: {_flow({OWN_CLUSTER_VARIABLE: addresses})}"]
     lines += ["configs:", f"  {_CONFIG}:", "    content: |", textwrap.indent(source.replace("$", "$$"), " " * 6)]
     return "\n".join(lines)
+
+
+def _tool_users(project: Project, relays: Sequence[Relay]) -> dict[str, str]:
+    """Return the services that run KafkaLab's commands against the relays, each with its addresses.
+
+    The other services get no variable, because any change makes Compose recreate a container.
+    """
+    replaced = {relay.service for relay in relays}
+    relay_hosts = {host for service in project.services if service.name in replaced for host in service.host_names}
+    users = {}
+    for service in project.services:
+        addresses = service.variables.get(BOOTSTRAP_VARIABLE, "")
+        hosts = {address.rpartition("://")[2].rpartition(":")[0].strip().lower() for address in addresses.split(",")}
+        words = [service.image, *chain(*service.commands, *service.trace.commands)]
+        if service.name not in replaced and hosts <= relay_hosts and any("kafkalab" in word for word in words):
+            users[service.name] = addresses
+    return users
 
 
 def _health_check(relay: Relay, target: str) -> str:

@@ -49,7 +49,8 @@ def _open_terminal(context: WindowContext) -> None:
     if (commands := commands_directory()) is None:
         context.tell(tr("KafkaLab's commands were not found. Install KafkaLab with pip or uv, and start it from there."), error=True)
         return
-    setup = TerminalSetup(commands, context.gateway.bootstrap_servers(), tr("kafkalab and Kafka's tools are on PATH in this terminal."))
+    greeting = tr("kafkalab and Kafka's tools are on PATH in this terminal.")
+    setup = TerminalSetup(commands, context.gateway.bootstrap_servers(), greeting, is_own_cluster=context.manages_cluster())
     context.jobs.start(
         lambda _: open_terminal(setup),
         request="terminal.open",

@@ -52,6 +52,19 @@ def test_a_lesson_opens_a_terminal_for_its_cluster(
     qtbot.waitUntil(lambda: bool(opened))
     assert opened[0].bootstrap_servers == "127.0.0.1:1"
     assert opened[0].commands == commands_directory()
+    assert opened[0].variables()["KAFKALAB_OWN_CLUSTER"] == "127.0.0.1:1"
+
+
+def test_the_terminal_of_an_attached_cluster_does_not_vouch_for_it(
+    window: MainWindow, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    opened: list[TerminalSetup] = []
+    monkeypatch.setattr("kafkalab.ui.bridge.terminals.open_terminal", opened.append)
+    monkeypatch.setattr(type(window.context.cluster), "can", lambda cluster, need: need in ("read", "change"))
+    give_address(window)
+    window.registry["terminal.open"].trigger()
+    qtbot.waitUntil(lambda: bool(opened))
+    assert opened[0].variables() == {"KAFKA_BOOTSTRAP_SERVERS": "127.0.0.1:1"}
 
 
 def test_a_failure_is_shown(window: MainWindow, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
