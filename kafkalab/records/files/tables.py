@@ -25,11 +25,14 @@ DELIMITERS: Final = ",;\t|"
 _TITLE_ROWS_MAX: Final = 20
 _SEPARATOR_LINE: Final = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 """Matches a line such as ``sep=;`` at the start of a file, which tells Excel which delimiter to use."""
-_DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|null|n/a|[\[{].*[\]}]|[^\s@]+@[^\s@]+\.\w+", re.I | re.S)
+_MISSING: Final = re.compile(r"null|none|nil|nan|#?n/?a|unknown|missing|tbd|\\N|[-–—?.]+", re.I)
+"""Matches what people and programs write in place of a value."""
+_DATA: Final = re.compile(r"[-+−($€£]?\d[\d\s.,:/TZ+%)-]*(e[-+]?\d+)?|true|false|[\[{].*[\]}]|[^\s@]+@[^\s@]+\.\w+", re.I | re.S)
 """Matches cell values that are unlikely to be column names: numbers, dates, JSON and email addresses."""
 _USUAL_NAMES: Final = frozenset(
     {"id", "name", "type", "status", "title", "description", "date", "time", "email", "city", "country", "code", "message", "text"}
     | {"key", "value", "user", "customer", "product", "category", "이름", "번호", "날짜"}
+    | {"address", "town", "region", "state", "phone", "role", "team", "label", "comment", "body", "url", "sku", "item", "color"}
 )
 
 
@@ -193,15 +196,17 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     if given_names:
         # If the user supplies column names, the file is assumed to have no header. If the first row still looks like a header, let the user
         # decide.
-        if _record_header([first]) or _is_clearly_header(first, sample[1:]):
+        if _record_header([first]) or _has_header_signs(first, sample[1:], usual_names_min=1):
             message = translatable("Line {line} looks like a header but is treated as data: “{cells}”.")
             table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
         return None
     header = _record_header(sample) or _first_full_row(sample)
     below = [row for row in sample if row.line > header.line and row.cells != header.cells]
+    # One familiar word proves nothing, because "text" or "user" is a common value too.
+    usual_names_min = max(2, sum(bool(cell.strip()) for cell in header.cells))
     if header is not first:
         message = translatable("Line {line} is used as the header: “{cells}”. The lines above it are skipped.")
-    elif _record_header([header]) or _is_clearly_header(header, below):
+    elif _record_header([header]) or _has_header_signs(header, below, usual_names_min=usual_names_min):
         return header
     elif _looks_like_data(header, below):
         message = translatable("Line {line} (“{cells}”) looks like data, so it is not treated as a header row.")
@@ -246,19 +251,23 @@ def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
     def shape(cell: str) -> str:
         return re.sub(r"\d+", "0", cell[:200])
 
-    return any(_DATA.fullmatch(name) or shape(name) in map(shape, cells) for name, cells in _columns(header, below))
+    return any(
+        _DATA.fullmatch(name) or _MISSING.fullmatch(name) or shape(name) in map(shape, cells) for name, cells in _columns(header, below)
+    )
 
 
-def _is_clearly_header(header: _Row, below: Sequence[_Row]) -> bool:
-    """Whether a row is clearly a header. The row must contain either a common column name, or a word at the top of an otherwise
-    numeric-looking column.
-    """
+def _has_header_signs(header: _Row, below: Sequence[_Row], *, usual_names_min: int) -> bool:
+    """Whether a row has enough common column names, or a word at the top of an otherwise numeric-looking column."""
 
     def is_usual(name: str) -> bool:
         return re.split(r"[_.]|(?<=[a-z])(?=[A-Z])", name)[-1].lower() in _USUAL_NAMES
 
+    def holds_data(cells: list[str]) -> bool:
+        present = [cell for cell in cells if not _MISSING.fullmatch(cell)]
+        return bool(present) and all(map(_DATA.fullmatch, present))
+
     columns = list(_columns(header, below))
-    has_sign = any(is_usual(name) or (cells and all(map(_DATA.fullmatch, cells))) for name, cells in columns)
+    has_sign = sum(is_usual(name) for name, _ in columns) >= usual_names_min or any(holds_data(cells) for _, cells in columns)
     return has_sign and not _looks_like_data(header, below)
 
 

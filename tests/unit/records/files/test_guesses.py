@@ -49,6 +49,28 @@ def test_an_unambiguous_table_raises_no_warning(checked, content, delimiter, hea
 
 
 @pytest.mark.parametrize(
+    "content",
+    [
+        "ann,user\nbo,admin\n",
+        "ann,email,plain_text\nbo,sms,html\n",
+        "code\nprose\npoetry\n",
+        "ann,unknown\nbo,31\ncy,45\n",
+        "ann,-\nbo,2026-03-01\n",
+        "ann,gold\nbo,null\ncy,N/A\n",
+    ],
+)
+def test_a_word_that_may_be_data_does_not_make_a_header(checked, content):
+    assert Matter.HEADER in matters(checked("a.csv", content))
+
+
+@pytest.mark.parametrize("content", ["name,city\nann,Oslo\n", ",name,city\nx,ann,Oslo\n", "who,age\nann,-\nbo,31\n"])
+def test_familiar_names_or_a_word_above_numbers_make_a_header(checked, content):
+    survey = checked("a.csv", content)
+    assert survey.header_row == 1
+    assert Matter.HEADER not in matters(survey)
+
+
+@pytest.mark.parametrize(
     ("name", "content", "matter", "count", "choice"),
     [
         ("a.csv", "7,Ida,Rome\n8,Jo,Bern", Matter.HEADER, 2, {"header_row": NO_HEADER}),
