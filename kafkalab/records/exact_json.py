@@ -5,8 +5,10 @@ By default, Python's ``json`` module converts numbers to floats, which turns 999
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterator
 from decimal import Decimal
+from functools import cache
 from itertools import chain, repeat
 from typing import Any, Final, Self
 
@@ -78,27 +80,42 @@ def _reject_constant(name: str) -> None:
     raise _ConstantError(name)
 
 
+class RepeatedNameError(Exception):
+    """An object has two members of one name, which is the exception's argument."""
+
+
+def _with_unique_names(members: list[tuple[str, Any]]) -> dict[str, Any]:
+    found = dict(members)
+    if len(found) < len(members):
+        raise RepeatedNameError(Counter(name for name, _ in members).most_common(1)[0][0])
+    return found
+
+
 def _integer(spelling: str) -> int | Number:
     return Number(spelling) if spelling == "-0" else int(spelling)
 
 
-# A custom integer parser makes JSON parsing several times slower, so it is used only if the text may contain -0.
-_DECODERS: Final = {
-    (has_negative_zero, allow_nan): json.JSONDecoder(
-        parse_float=Number, parse_int=_integer if has_negative_zero else None, parse_constant=None if allow_nan else _reject_constant
+@cache
+def _decoder(has_negative_zero: bool, allow_nan: bool, allow_repeated_names: bool) -> json.JSONDecoder:
+    # A custom integer parser makes JSON parsing several times slower, so it is used only if the text may contain -0.
+    return json.JSONDecoder(
+        parse_float=Number,
+        parse_int=_integer if has_negative_zero else None,
+        parse_constant=None if allow_nan else _reject_constant,
+        object_pairs_hook=None if allow_repeated_names else _with_unique_names,
     )
-    for has_negative_zero in (False, True)
-    for allow_nan in (False, True)
-}
+
+
 _BLANKS: Final = re.compile(r"[ \t\n\r]*")
 
 
-def read_json(text: str, *, allow_nan: bool = True) -> Any:
+def read_json(text: str, *, allow_nan: bool = True, allow_repeated_names: bool = True) -> Any:
     """Parse JSON. NaN and Infinity are parsed as floats, because some serializers emit them even though they are not standard JSON.
 
     :raises JsonError: if the text cannot be parsed.
+    :raises RepeatedNameError: if an object repeats a name, and that is not allowed. Otherwise, its last member counts.
     """
-    data, end = _read(text, 0, _DECODERS[_NEGATIVE_ZERO.search(text) is not None, allow_nan])
+    data, end = _read(text, 0, _decoder(_NEGATIVE_ZERO.search(text) is not None, allow_nan, allow_repeated_names))
     if end < len(text):
         raise JsonError(text, end, _reason("Extra data"))
     return data
@@ -110,7 +127,7 @@ def read_json_at(text: str, position: int, *, allow_nan: bool = True) -> tuple[A
 
     :raises JsonError: if the text cannot be parsed.
     """
-    return _read(text, position, _DECODERS[True, allow_nan])
+    return _read(text, position, _decoder(True, allow_nan, True))
 
 
 def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int]:

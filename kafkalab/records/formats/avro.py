@@ -47,7 +47,7 @@ class AvroSchema(Schema):
         else:
             source = AvroSource(payload)
             data, problem = self._read(source, 1)[0], source.problem
-        return Reading(data, write_json(data), problem=problem)
+        return Reading(data, write_json(data), problem=problem, is_lossy=bool(problem))
 
     def may_define(self, symbol: str) -> bool:
         return any(f'"{symbol}"' in text for text in chain([self._text], self._others()))
@@ -73,7 +73,7 @@ class AvroSchema(Schema):
         raise FormatError(translatable("The data does not match the schema {name}.").format(name=brief(self._type.name)))
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
-        data = parse_json(text)
+        data = parse_json(text, allow_repeated_names=False)
         if is_framed and isinstance(self._type, Bytes):
             return self._type.stored(data, "$")
         sink = Sink(len(text))

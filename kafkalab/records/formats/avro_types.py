@@ -90,9 +90,7 @@ class AvroSource(Allowance):
         try:
             return content.decode()
         except UnicodeDecodeError:
-            self.problem = translatable(
-                "A string in this record is not valid UTF-8. Invalid bytes are shown as � and are lost if you edit the record."
-            )
+            self.problem = translatable("A string in this record is not valid UTF-8. Invalid bytes are shown as �.")
             return content.decode(errors="replace")
 
     def items(self) -> Iterator[int]:

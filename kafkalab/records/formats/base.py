@@ -81,6 +81,8 @@ class Decoded(NamedTuple):
     """A display name, such as "JSON" or "Avro #7"."""
     problem: str = ""
     """A message that explains the problem: either the chosen format could not be used, or the data violates a constraint."""
+    is_lossy: bool = False
+    """Whether encoding the text again would damage a part of the data, which must therefore be edited as bytes."""
 
 
 class Format(ABC):

@@ -52,7 +52,7 @@ def encode(text: str) -> bytes:
         reason = translatable("MessagePack cannot represent {number} exactly. Put it in quotes.")
         raise FormatError(reason.format(number=brief(number, 40)))
 
-    data = parse_json(text)
+    data = parse_json(text, allow_repeated_names=False)
     try:
         return bytes(msgpack.packb(data, default=double))
     except FormatError:

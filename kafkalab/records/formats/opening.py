@@ -55,7 +55,7 @@ class SchemaFormat(Format):
         else:
             read = schema.read(payload[size_bytes:], message or self.choice.message, is_framed=False)
             choice = _pinned(self.choice, read.message, None, found.header + payload[:size_bytes])
-        return Decoded(read.data, read.text, choice, found.label(schema.title), read.problem)
+        return read.decoded(choice, found.label(schema.title))
 
     def _decode_bare(self, schema: Schema, content: bytes, header: SchemaHeader) -> Decoded:
         if schema.messages and not header.message_indexes:
@@ -63,7 +63,7 @@ class SchemaFormat(Format):
         else:
             read = schema.read(header.message_indexes + content, self.choice.message, is_framed=True)
         label = f"{schema.title} #{str(header.schema_id).partition('-')[0]}"
-        return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, b"", header.schema_id), label, read.problem)
+        return read.decoded(_pinned(self.choice, read.message, None, b"", header.schema_id), label)
 
     def _decode_without_indexes(self, schema: Schema, payload: bytes, found: Frame) -> Decoded | None:
         """Decode a Protobuf record that has no message indexes, as written by the KafkaJS schema registry client. Return None unless the
@@ -122,7 +122,7 @@ class FileFormat(SchemaFormat):
                 text = translatable("The record was written with a different schema (fingerprint {id}), so it may be decoded incorrectly.")
                 return decoded._replace(problem=text.format(id=found.schema))
             return decoded
-        return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, b""), schema.title, read.problem)
+        return read.decoded(_pinned(self.choice, read.message, None, b""), schema.title)
 
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
         # The message indexes refer to the registered schema, so a message that the user chose from the file takes precedence.

@@ -3,8 +3,8 @@
 import re
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
-from kafkalab.records.exact_json import JsonError, read_json
+from kafkalab.engine.common.texts import abridged, translatable
+from kafkalab.records.exact_json import JsonError, RepeatedNameError, read_json
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.python_data import NativeJson
 
@@ -19,14 +19,20 @@ _HEX_DECORATION: Final = re.compile(r"\b0[xX]|\\x|[:,-]")
 _SNIFFED_BYTES: Final = 4096
 
 
-def parse_json(text: str, *, allow_nan: bool = True) -> Any:
+def parse_json(text: str, *, allow_nan: bool = True, allow_repeated_names: bool = True) -> Any:
     """Parse JSON, preserving the exact digits of numbers. See :mod:`kafkalab.records.exact_json`."""
     if isinstance(text, NativeJson):
         return text.data
     try:
-        return read_json(text, allow_nan=allow_nan)
+        return read_json(text, allow_nan=allow_nan, allow_repeated_names=allow_repeated_names)
     except JsonError as error:
         raise FormatError(str(error)) from None
+    except RepeatedNameError as error:
+        raise repeated_name_error(str(error)) from None
+
+
+def repeated_name_error(name: str) -> FormatError:
+    return FormatError(translatable("The field “{name}” occurs twice in one object. Remove one of them.").format(name=abridged(name, 40)))
 
 
 def _text_of(content: bytes) -> str:

@@ -17,6 +17,7 @@ from uuid import UUID
 
 from google.protobuf.descriptor import FieldDescriptor as Field
 from google.protobuf.message import DecodeError
+from google.protobuf.unknown_fields import UnknownFieldSet
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.primitives import uvarint
@@ -64,6 +65,8 @@ _DURATION: Final = re.compile(r"(-?)([0-9]{1,12})(?:\.([0-9]{1,9})0*)?s")
 _FLOAT: Final = struct.Struct("f")
 _PACKED: Final = "@bytes"
 """The JSON key that holds the raw content of a Protobuf ``Any`` field if the content cannot be decoded."""
+_UNKNOWN: Final = "@unknown"
+"""The JSON key that holds a message's encoded fields that the schema does not define."""
 
 
 def too_large() -> FormatError:
@@ -79,13 +82,30 @@ def _content(message: Any, field: Any) -> Any:
     return message.Extensions[field] if field.is_extension else getattr(message, field.name)
 
 
+def _unknown_fields(message: Any) -> bytes:
+    if not len(UnknownFieldSet(message)):
+        return b""
+    rest = type(message)()
+    rest.CopyFrom(message)
+    for field, _ in rest.ListFields():
+        if field.is_extension:
+            rest.ClearExtension(field)
+        else:
+            rest.ClearField(field.name)
+    return bytes(rest.SerializePartialToString())
+
+
 class JsonConverter:
-    """Converts one Protobuf record to JSON data. ``problem`` describes the first issue found during the conversion."""
+    """Converts one Protobuf record to JSON data. ``problem`` describes the first issue found during the conversion, and ``is_lossy`` says
+    whether the JSON lacks a part of the record.
+    """
 
     def __init__(self, types: Types) -> None:
         self._types = types
         self._values = self._depth = 0
+        self._has_unknown_fields = False
         self.problem = ""
+        self.is_lossy = False
 
     def record(self, message: Any, payload: bytes, path: str = "$") -> Any:
         """Decode a payload. ``message`` is an empty instance of its type.
@@ -128,8 +148,8 @@ class JsonConverter:
                 self._count(len(content) // 1000)
             elif wire_type == LENGTH and field and field.type == Field.TYPE_STRING:
                 if content != (content := content.decode(errors="replace").encode()):
-                    text = translatable("{field} is not valid UTF-8. Invalid bytes are shown as � and are lost if you edit the record.")
-                    self._note(text, f"{path}.{field.name}")
+                    self._note(translatable("{field} is not valid UTF-8. Invalid bytes are shown as �."), f"{path}.{field.name}")
+                    self.is_lossy = True
             repaired += uvarint(number << 3 | wire_type) + (uvarint(len(content)) if wire_type == LENGTH else b"") + content
         self._depth -= 1
         return bytes(repaired)
@@ -137,15 +157,15 @@ class JsonConverter:
     def _parsed(self, message: Any, payload: bytes, path: str) -> Any:
         message.ParseFromString(payload)
         size_bytes = len(message.SerializePartialToString())
+        # This check of the whole record is much faster than one for each nested message.
+        message.DiscardUnknownFields()
+        if len(message.SerializePartialToString()) != size_bytes:
+            message.ParseFromString(payload)
+            self._has_unknown_fields = True
+            self._note(translatable("The record has fields that are not in the schema. They are kept if you edit the record."), path)
         data = self._message(message, path)
         if not message.IsInitialized():
             self._note(translatable("The required field {field} is missing."), f"{path}.{message.FindInitializationErrors()[0]}")
-        message.DiscardUnknownFields()
-        if len(message.SerializePartialToString()) != size_bytes:
-            # This warning takes priority over any earlier warning, because editing the record would drop the unknown fields.
-            self.problem = translatable(
-                "The record has fields that are not in the schema. They are not shown, and are lost if you edit the record."
-            )
         return data
 
     def _note(self, template: str, path: str, **more: str) -> None:
@@ -159,7 +179,15 @@ class JsonConverter:
     def _message(self, message: Any, path: str) -> Any:
         self._depth += 1
         self._count(1 + len(message.DESCRIPTOR.fields))
-        data = self._well_known_type(message, path) if message.DESCRIPTOR.full_name in _SPECIAL else self._members(message, path)
+        unknown = _unknown_fields(message) if self._has_unknown_fields else b""
+        if message.DESCRIPTOR.full_name in _SPECIAL:
+            data = self._well_known_type(message, path)
+            # The JSON form of these types has no place for more fields.
+            self.is_lossy |= bool(unknown)
+        else:
+            data = self._members(message, path)
+            if unknown:
+                data[_UNKNOWN] = base64.b64encode(unknown).decode()
         self._depth -= 1
         return data
 
@@ -209,13 +237,8 @@ class JsonConverter:
             kind = message.WhichOneof("kind")
             data = None if kind is None else self._field(message, fields[kind], path)
             if kind == "number_value" and isinstance(data, str):
-                self._note(
-                    translatable(
-                        "{field} is a number that JSON cannot represent. It is shown as a string and will be saved as a string if you "
-                        "edit the record."
-                    ),
-                    path,
-                )
+                self._note(translatable("{field} is a number that JSON cannot represent. It is shown as a string."), path)
+                self.is_lossy = True
             return int(data) if isinstance(data, float) and data.is_integer() and abs(data) <= 2**53 else data
         try:
             return message.ToJsonString()
@@ -300,6 +323,8 @@ class Filler:
     def _members(self, message: Any, data: dict[str, Any], path: str) -> None:
         given: dict[str, str] = {}
         for name, content in data.items():
+            if name == _UNKNOWN:
+                continue
             field = _field_named(message.DESCRIPTOR, name)
             kind = field.message_type or field.enum_type
             if content is None and (is_repeated(field) or kind is None or kind.full_name not in (_VALUE, _NULL)):
@@ -307,6 +332,8 @@ class Filler:
             if (other := given.setdefault((field.containing_oneof or field).full_name, name)) != name:
                 raise _oneof_error(path, other, name)
             self._field(message, field, content, f"{path}.{name}")
+        if data.get(_UNKNOWN) is not None:
+            _add_unknown_fields(message, data[_UNKNOWN], path)
 
     def _field(self, message: Any, field: Any, data: Any, path: str) -> None:
         target = _content(message, field)
@@ -353,6 +380,21 @@ class Filler:
             raise _expected_error(path, translatable("a JSON object with the fields of {name}").format(name='"@type", "value"'))
         else:
             message.value = self.record(inner, members["value"] if name in _SPECIAL else members, path)
+
+
+def _add_unknown_fields(message: Any, data: Any, path: str) -> None:
+    place = f"{path}.{_UNKNOWN}"
+    added = type(message)()
+    try:
+        added.MergeFromString(_bytes(data, place))
+    except DecodeError, UnicodeDecodeError:
+        raise _expected_error(place, translatable("encoded Protobuf fields")) from None
+    # They come last, so a reader would prefer them to the user's value. An unknown value of a closed enum is such a field.
+    numbers = {field.field_number for field in UnknownFieldSet(added)} | {field.number for field, _ in added.ListFields()}
+    for field, _ in message.ListFields():
+        if field.number in numbers and not is_repeated(field):
+            raise _oneof_error(path, field.name, _UNKNOWN)
+    message.MergeFrom(added)
 
 
 def _expected_error(path: str, what: str) -> FormatError:

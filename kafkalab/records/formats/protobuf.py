@@ -112,7 +112,7 @@ class ProtobufSchema(Schema):
             raise FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0])) from None
         except RecursionError:
             raise too_large() from None
-        return Reading(data, write_json(data), empty.DESCRIPTOR.full_name, shower.problem)
+        return Reading(data, write_json(data), empty.DESCRIPTOR.full_name, shower.problem, shower.is_lossy)
 
     def may_define(self, symbol: str) -> bool:
         return any(symbol.encode() in file.SerializeToString() for file in self._pool.files)
@@ -120,7 +120,7 @@ class ProtobufSchema(Schema):
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         built = self._new(message)
         try:
-            payload = Filler(self._type).record(built, parse_json(text))
+            payload = Filler(self._type).record(built, parse_json(text, allow_repeated_names=False))
         except EncodeError, RecursionError:
             raise too_large() from None
         if not is_framed:

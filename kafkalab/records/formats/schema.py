@@ -8,7 +8,7 @@ from typing import Any, ClassVar, Final, NamedTuple
 from kafkalab.engine.common.text_files import encoding_of
 from kafkalab.engine.common.texts import edited, translatable
 from kafkalab.records.exact_json import json_beginning, write_json
-from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError
 
 SCHEMA_BYTES_MAX: Final = 16_000_000
 """Larger schemas are rejected."""
@@ -25,6 +25,10 @@ class Reading(NamedTuple):
     text: str
     message: str = ""
     problem: str = ""
+    is_lossy: bool = False
+
+    def decoded(self, choice: FormatChoice, label: str) -> Decoded:
+        return Decoded(self.data, self.text, choice, label, self.problem, self.is_lossy)
 
 
 class Schema(ABC):

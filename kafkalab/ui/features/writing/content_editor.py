@@ -57,7 +57,7 @@ def _for_editing(content: bytes, choice: FormatChoice, header: SchemaHeader | No
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
         # Show the content as hex if the decoded text would not convert back to the same bytes. One example is Protobuf data without a
         # schema.
-        if kind is FormatKind.HEX or _CHANGED_BY_QT.search(shown.text):
+        if kind is FormatKind.HEX or decoded.is_lossy or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
         if len(shown.text) <= EDITED_LENGTH_MAX:
             return _Loaded(content, shown, line_break, decoded.problem)

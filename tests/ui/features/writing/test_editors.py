@@ -79,6 +79,21 @@ def test_a_record_with_its_schema_id_in_a_header_is_edited_without_a_prefix(qtbo
     assert bytes_of(qtbot, editor) == b"\x22"
 
 
+def test_a_string_that_is_not_utf8_is_edited_as_bytes(qtbot, editor, registry):
+    content = b"\x04\xe9a"
+    editor.load(content, registry.choice(), SchemaHeader(registry.add("t-value", '"string"'), b""))
+    assert bytes_of(qtbot, editor) == content
+    assert editor.text.toPlainText() == "04 e9 61"
+
+
+def test_an_edit_keeps_unknown_protobuf_fields(qtbot, editor, tmp_path):
+    (tmp_path / "m.proto").write_text('syntax = "proto3"; message M { string name = 1; }', encoding="utf-8")
+    editor.load(b"\x0a\x03old\x10\x07", FormatChoice(FormatKind.PROTOBUF, str(tmp_path / "m.proto")))
+    bytes_of(qtbot, editor)
+    editor.text.setPlainText(editor.text.toPlainText().replace("old", "new"))
+    assert bytes_of(qtbot, editor) == b"\x0a\x03new\x10\x07"
+
+
 def test_a_huge_paste_is_rejected(editor):
     pasted = QMimeData()
     for text in ("small", "x" * 2_000_000):

@@ -114,12 +114,40 @@ def test_a_string_that_is_not_utf8_hides_nothing_else(opened, syntax, padding):
     decoded = chosen.decode(sized(1, b"fine") + sized(2, sized(1, b"caf\xe9")) + sized(4, b"x" * padding))
     assert (decoded.data["a"], decoded.data["inner"]["a"]) == ("fine", "caf�")
     assert decoded.problem.startswith("$.inner.a is not valid UTF-8")
+    assert decoded.is_lossy
     assert chosen.decode(sized(3, sized(1, b"\xff") + b"\x10\x02") + sized(3, sized(1, b"a"))).data["counts"] == {"�": 2, "a": 0}
+
+
+def test_an_edit_keeps_the_unknown_fields_of_every_message(opened):
+    def record(name):
+        inner = sized(1, name) + sized(90, b"newer")
+        by_flag = sized(15, b"\x08\x01" + sized(2, inner))
+        group = uvarint(92 << 3 | 3) + b"\x08\x01" + uvarint(92 << 3 | 4)
+        return sized(1, name) + packed(b"t.All", inner) + sized(13, inner) + by_flag + uvarint(91 << 3) + b"\x07" + group
+
+    chosen = opened(ALL)
+    decoded = chosen.decode(record(b"before"))
+    assert not decoded.is_lossy
+    assert chosen.encode(decoded.text.replace("before", "after")) == record(b"after")
+    # A well-known type has no place for them in JSON.
+    assert chosen.decode(sized(17, sized(90, b"newer"))).is_lossy
+    for text, reason in [('{"@unknown": "/w=="}', "@unknown"), ('{"id": "a", "id": "b"}', "“id”")]:
+        with pytest.raises(FormatError, match=reason):
+            chosen.encode(text)
+
+
+def test_an_unknown_enum_value_is_kept_but_never_overrides_an_edit(opened):
+    chosen = opened("message M { optional E e = 1; enum E { A = 0; } }")
+    decoded = chosen.decode(b"\x08\x05")
+    assert chosen.encode(decoded.text) == b"\x08\x05"
+    with pytest.raises(FormatError, match="e and @unknown"):
+        chosen.encode(json.dumps(decoded.data | {"e": "A"}))
 
 
 def test_other_odd_fields_are_reported(opened):
     not_a_number = opened(ALL).decode(sized(23, b"\x11" + bytes.fromhex("000000000000f87f")))
     assert not_a_number.data["value"] == "NaN" and "JSON cannot represent" in not_a_number.problem
+    assert not_a_number.is_lossy
     assert "fields that are not in the schema" in opened(ALL).decode(packed(b"t.All", b"\xf8\x07\x01")).problem
     strict = opened("message M { required int32 a = 1; optional int32 b = 2; }")
     assert strict.decode(b"\x10\x05")[::4] == ({"b": 5}, "The required field $.a is missing.")
