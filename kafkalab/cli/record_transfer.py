@@ -42,7 +42,7 @@ STANDARD_STREAM: Final = "-"
 CLIENT_ID: Final = "kafkalab-import"
 EXIT_FAILED: Final = 1
 ACCEPTABLE: Final = (
-    *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES),
+    *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES, Matter.OLD_TIMESTAMPS),
     *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
 )
 """The import warnings that ``--accept`` can override. Warnings about an ambiguous layout, delimiter or header row are not included. The
@@ -58,6 +58,7 @@ _FLAGS: Final = {
     Matter.PARTITIONS: ["--no-keep-partitions"],
     Matter.TIMESTAMPS: ["--no-keep-timestamps"],
     Matter.LOCAL_TIMES: ["--no-keep-timestamps"],
+    Matter.OLD_TIMESTAMPS: ["--no-keep-timestamps"],
     Matter.SIZE: ["--compression zstd"],
     Matter.KEY: ["--key-field NAME"],
     Matter.FORMAT: ["--key-format FORMAT", "--value-format FORMAT"],

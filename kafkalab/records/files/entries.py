@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple, Self
 
 from kafkalab.engine.common.text_files import encoding_of
 from kafkalab.engine.common.texts import translatable
-from kafkalab.records.exact_json import JsonError, read_json, read_json_at, write_json
+from kafkalab.records.exact_json import JsonError, read_json, read_json_at
 from kafkalab.records.files import tables
 from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, at_line
 from kafkalab.records.formats import FormatError
@@ -27,11 +27,8 @@ _KCAT_START: Final = re.compile(rb'\{"topic":"[\w.-]+","partition":\d+,"offset":
 class Entry(NamedTuple):
     line: int
     data: Any
-    text: str | None
-    """The original text of the line, if the file has one entry per line."""
-
-    def as_value(self) -> str:
-        return write_json(self.data, compact=True) if self.text is None else self.text
+    text: str
+    """The line or JSON document as the file has it. Empty for a table's row."""
 
 
 class EntryReader:
@@ -83,7 +80,7 @@ class EntryReader:
         may_be_table = options.layout is not RowLayout.AUTO and suffix not in JSON_SUFFIXES and tables.is_likely_table(self.head)
         if first and (must_be_table or may_be_table or tables.has_record_header(self.head)):
             self.table = tables.find_table(self.head, options)
-            return (Entry(line, cells, None) for line, cells in tables.rows(lines, self.table))
+            return (Entry(line, cells, "") for line, cells in tables.rows(lines, self.table))
         self.is_json = suffix in JSON_SUFFIXES
         if suffix == ".json":
             return self._json_documents(lines)
@@ -146,7 +143,7 @@ class EntryReader:
                 data, at = read_json_at(text, start)
             except JsonError as error:
                 raise _not_json(error.line, error) from None
-            yield Entry(line, data, None)
+            yield Entry(line, data, text[start:at].rstrip())
         if at > end:
             raise at_line(line, translatable("The array is not closed. The file may be truncated."))
 

@@ -2,23 +2,26 @@
 
 import base64
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import UTC, datetime, timedelta, timezone
 from functools import lru_cache
 from typing import Any, Final
 
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import header_name
-from kafkalab.records.exact_json import read_json, write_json
+from kafkalab.records.exact_json import read_json
 from kafkalab.records.files.exporting import COLUMNS
 from kafkalab.records.files.options import FileRefusal, Matter
 from kafkalab.records.files.spreadsheets import QUOTED
 from kafkalab.records.formats import Format, FormatError
-from kafkalab.records.formats.plain import HEX, TEXT
+from kafkalab.records.formats.plain import HEX, TEXT, repeated_name_error
 from kafkalab.records.formats.schema import brief
+from kafkalab.records.json_sources import SourcedObject, json_text, with_sources
 from kafkalab.records.record import Headers
 from kafkalab.records.times import parse_time
 
+HEADERS_DEPTH: Final = 2
+"""How many levels below the list of headers a header's value is."""
 _NAMES: Final = {name.replace("_", ""): name for name in COLUMNS} | {
     "payload": "value",
     "partitionid": "partition",
@@ -61,12 +64,18 @@ def describes_record(written: Collection[str]) -> bool:
     return "value" in names and (len(written) == 1 or not names.isdisjoint(("key", "partition", "offset", "headers", "value_encoding")))
 
 
+def reject_repeated(data: Any, names: Iterable[str]) -> None:
+    """Reject an object in which one of these fields occurs twice, because only one of its values could be used."""
+    if isinstance(data, SourcedObject) and len(data.members) > len(data) and (twice := data.repeated_names().intersection(names)):
+        raise repeated_name_error(min(twice))
+
+
 def content_of(data: Any, encoding: Any, chosen: Format) -> bytes | None:
     """Convert a field to bytes. Text is encoded in the chosen format; base64 and hex are decoded to raw bytes."""
     encoding = str(encoding).strip().lower() if encoding else ""
     if data is None:
         return None
-    text = data if isinstance(data, str) else write_json(data, compact=True)
+    text = data if isinstance(data, str) else json_text(data)
     match encoding:
         case "null" if not text.strip():
             return None
@@ -90,11 +99,12 @@ def headers_of(data: Any, text: Format = TEXT) -> Headers:
     """
     try:
         if isinstance(data, str):
-            data = read_json(data.strip() or "[]")
+            source = data.strip() or "[]"
+            data = with_sources(read_json(source), source, HEADERS_DEPTH)
         if data in (None, []):
             return ()
         if isinstance(data, dict):
-            data = list(data.items())
+            data = data.members if isinstance(data, SourcedObject) else list(data.items())
         elif isinstance(data, list) and isinstance(data[0], str):
             data = list(zip(data[::2], data[1::2], strict=True))
         return tuple(_header(entry, text) for entry in data)
@@ -112,6 +122,7 @@ def _header(entry: Any, text: Format) -> tuple[str, bytes | None]:
             | {"key": str(name), "stringValue": data}
             | [str(name), data]
         ):
+            reject_repeated(entry, ("key", "name", "value", "stringValue"))
             encodings = entry if isinstance(entry, dict) else {}
             name_bytes = content_of(name, encodings.get("key_encoding"), text)
             return header_name(name_bytes or b""), content_of(data, encodings.get("value_encoding"), text)

@@ -14,7 +14,16 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.records.files import formulas, layouts, spreadsheets
 from kafkalab.records.files.cells import CellTypes
 from kafkalab.records.files.entries import Entry, EntryReader
-from kafkalab.records.files.fields import content_of, field_sources, headers_of, lacks_zone, partition_in, timestamp_in
+from kafkalab.records.files.fields import (
+    HEADERS_DEPTH,
+    content_of,
+    field_sources,
+    headers_of,
+    lacks_zone,
+    partition_in,
+    reject_repeated,
+    timestamp_in,
+)
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.files.limits import Limits
 from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, Survey, at_line
@@ -22,6 +31,7 @@ from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, resto
 from kafkalab.records.formats import Decoded, Format, FormatError, FormatKind, open_format
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.schema import brief
+from kafkalab.records.json_sources import on_one_line, with_sources
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
@@ -37,6 +47,10 @@ _DOUBTS_OF_LINES: Final = {
         "Some cells appear to have been reformatted by a spreadsheet (for example, 1.77234E+12). Lines: {lines}."
     ),
     Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are read as local time. Lines: {lines}."),
+    Matter.OLD_TIMESTAMPS: translatable(
+        "The topic's retention.ms cannot be read. With Kafka's default, the brokers would soon delete the records that are older than 7 "
+        "days. Lines: {lines}."
+    ),
     Matter.EMPTY_VALUES: translatable(
         "Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column "
         "and set it to null."
@@ -109,6 +123,8 @@ class RecordFile:
                         self._mark(_COMPRESSED, last.line)
                 except FileRefusal as error:
                     raise at_line(last.line, error) from None
+                if limits.may_expire(record):
+                    self._mark(Matter.OLD_TIMESTAMPS, last.line)
                 if fit is not None:
                     fit.take(record)
                 survey.count += 1
@@ -216,6 +232,9 @@ class RecordFile:
 
     def _record(self, entry: Entry) -> NewRecord:
         written = entry.data if isinstance(entry.data, dict) else {}
+        if written and not self.survey.is_table:
+            written = with_sources(written, entry.text, 1 + HEADERS_DEPTH)
+            reject_repeated(written, field_sources(tuple(written)).values())
         fields, origin = _fields(written), None if self.survey.is_table else origin_of(tuple(written))
         if len(fields) < len(written) and len(self.survey.ignored_fields) < PREVIEW_RECORDS:
             unused = written.keys() - field_sources(tuple(written)).values() - (BOOKKEEPING if origin else set())
@@ -258,17 +277,23 @@ class RecordFile:
             fields["key"] = None
 
     def _value(self, entry: Entry) -> NewRecord:
-        written, is_table = entry.data, self.survey.is_table
+        written = entry.data
+        is_table = self.survey.is_table
         if is_table:
             self._flag_converted_cells(written, written, entry.line)
-            entry = Entry(entry.line, written, self._cells.as_json(entry.line, written))
+            value = self._cells.as_json(entry.line, written)
+        else:
+            value = on_one_line(entry.text)
         key = None
         if name := self.options.key_field:
             if not isinstance(written, dict) or name not in written:
                 raise FileRefusal(Matter.KEY, translatable("The key field “{name}” is missing.").format(name=name))
+            if not is_table:
+                written = with_sources(written, entry.text, 1)
+                reject_repeated(written, [name])
             key = None if is_table and not written[name] else content_of(written[name], "", self.formats["key"])
         try:
-            return NewRecord(key, self.formats["value"].encode(entry.as_value()))
+            return NewRecord(key, self.formats["value"].encode(value))
         except FormatError:
             if is_table and (columns := self._string_columns(written)):
                 text = translatable(

@@ -1,6 +1,7 @@
 """Checks records against a topic's limits. An import checks every record before producing any, because writes cannot be undone."""
 
 import time
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Final, Self
 
@@ -18,7 +19,8 @@ from kafkalab.records.writing.producer import NewRecord
 
 _BEFORE: Final = "message.timestamp.before.max.ms"
 _AFTER: Final = "message.timestamp.after.max.ms"
-_SETTINGS: Final = ("max.message.bytes", "cleanup.policy", "compression.type", "message.timestamp.type", _BEFORE, _AFTER)
+_RETENTION: Final = "retention.ms"
+_SETTINGS: Final = ("max.message.bytes", "cleanup.policy", "compression.type", "message.timestamp.type", _BEFORE, _AFTER, _RETENTION)
 _FRAMING_BYTES_MAX: Final = 32
 """Upper bound on the varint overhead of a record or header."""
 
@@ -39,6 +41,10 @@ class Limits:
     needs_keys: bool = False
     timestamp_bounds_ms: dict[str, int] = field(default_factory=dict)
     """The earliest and latest allowed timestamps, keyed by the config that sets the limit."""
+    retained_from_ms: int = 0
+    """Retention deletes the records whose timestamp is earlier."""
+    is_retention_assumed: bool = False
+    """Whether that is only Kafka's default, because the topic's config cannot be read."""
 
     @classmethod
     def of_topic(cls, client: KafkaClient, topic: str, codec: int) -> Self:
@@ -58,12 +64,14 @@ class Limits:
             (codec, CODEC_BY_NAME.get(values.get("compression.type", ""), codec)),
             "compact" in values.get("cleanup.policy", ""),
             {name: now_ms + sign * int(values[name]) for name, sign in signs.items() if values.get(name)},
+            _retained_from_ms(values, now_ms),
+            is_retention_assumed=not values.get(_RETENTION),
         )
 
     def check(self, record: NewRecord) -> bool:
         """Check a record against the limits. Returns True if the record must be compressed to fit within the size limit.
 
-        :raises Refusal: if the topic would reject the record.
+        :raises Refusal: if the topic would reject the record, or soon delete it.
         """
         if record.partition is not None and self.partitions is not None and record.partition >= self.partitions:
             text = translatable(
@@ -83,7 +91,17 @@ class Limits:
                         "without timestamps."
                     )
                     raise FileRefusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
+            if self.may_expire(record) and not self.is_retention_assumed:
+                text = translatable(
+                    "The timestamp {time} is older than the retention of {topic}, so the brokers would soon delete the record. Turn off "
+                    "Keep timestamps to give the records new ones, or raise the topic's retention.ms (-1 keeps records forever)."
+                )
+                raise FileRefusal(Matter.TIMESTAMPS, text.format(time=format_time(timestamp_ms), topic=self.topic))
         return self.batch_bytes_max is not None and self._check_size(record, self.batch_bytes_max)
+
+    def may_expire(self, record: NewRecord) -> bool:
+        """Whether the record's own timestamp is already past the retention."""
+        return record.timestamp_ms is not None and 0 <= record.timestamp_ms < self.retained_from_ms
 
     def _check_size(self, record: NewRecord, limit: int) -> bool:
         content_bytes = len(record.key or b"") + len(record.value or b"") + size_of_headers(record.headers)
@@ -102,3 +120,10 @@ class Limits:
                 text = translatable("The record is {size} bytes, but the default max.message.bytes is {limit}.")
             raise FileRefusal(Matter.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
         return sizes[Codec.NONE] > limit
+
+
+def _retained_from_ms(configs: Mapping[str, str], now_ms: int) -> int:
+    retention_ms = int(configs.get(_RETENTION) or LogConfig().retention_ms)
+    is_deleted = retention_ms >= 0 and "delete" in configs.get("cleanup.policy", "delete")
+    is_restamped = configs.get("message.timestamp.type") == "LogAppendTime"
+    return now_ms - retention_ms if is_deleted and not is_restamped else 0

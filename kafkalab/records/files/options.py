@@ -69,6 +69,7 @@ class Matter(StrEnum):
     MIXED_COLUMNS = "mixed-columns"
     ROUNDED_NUMBERS = "rounded-numbers"
     LOCAL_TIMES = "local-times"
+    OLD_TIMESTAMPS = "old-timestamps"
     EMPTY_VALUES = "empty-values"
     TOTAL_ROW = "total-row"
     REWRITTEN_JSON = "rewritten-json"

@@ -69,8 +69,9 @@ def test_a_topic_is_seeded_and_exported(cluster, tmp_path, suffix, login):
         ("cleanup.policy=compact", {"key": None, "value": "v"}, "no key"),
         ("message.timestamp.after.max.ms=1000", {"key": "k", "value": "v", "timestamp": "2999-01-01T00:00Z"}, "--no-keep-timestamps"),
         ("segment.ms=100000", {"key": "k", "value": "v", "partition": 1}, "--no-keep-partitions"),
+        ("retention.ms=86400000", {"key": "k", "value": "v", "timestamp": "2020-01-01T00:00Z"}, "--no-keep-timestamps"),
     ],
-    ids=["size", "key", "time", "partition"],
+    ids=["size", "key", "time", "partition", "retention"],
 )
 def test_what_the_topic_would_reject_is_found_before_anything_is_written(cluster, tmp_path, setting, second, reason):
     topic = setting.partition("=")[0]

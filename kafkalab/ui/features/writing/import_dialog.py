@@ -1,6 +1,5 @@
 """The dialog that imports records from a file. The whole file is validated before the first record is sent."""
 
-import time
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -13,7 +12,6 @@ from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
 from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout, Survey, names_in
 from kafkalab.records.formats.plain import TEXT
-from kafkalab.records.times import format_time
 from kafkalab.records.writing.sending import CLIENT_ID, Records
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
@@ -58,7 +56,6 @@ _REMEDIES: Final = {
 }
 _HEADER_ROW_MAX: Final = 30
 _REPORTED_EVERY: Final = 2000
-_OLD_MS: Final = 3_600_000
 
 
 class ImportDialog(BulkDialog):
@@ -247,9 +244,4 @@ class ImportDialog(BulkDialog):
 
 def _warnings(survey: Survey) -> list[str]:
     found = [f"{tr_message(text)} {tr(_REMEDIES[matter])}" if matter in _REMEDIES else tr_message(text) for matter, text in survey.doubts]
-    found += map(tr_message, survey.notes)
-    if survey.oldest_ms is not None and survey.oldest_ms < time.time() * 1000 - _OLD_MS:
-        found.append(
-            tr("Retention is based on record timestamps. The oldest timestamp is {time}.").format(time=format_time(survey.oldest_ms))
-        )
-    return found
+    return [*found, *map(tr_message, survey.notes)]

@@ -245,6 +245,15 @@ def test_a_record_that_is_too_large_stops_the_import_before_it_starts(live, tmp_
     assert submit(live, dialog) == "Wrote 3 records to small."
 
 
+def test_records_that_are_past_the_retention_need_new_timestamps(live, tmp_path):
+    select_new_topic(live, "expiring")
+    dialog = import_dialog(live, tmp_path / "old.csv", "key,value,timestamp\na,b,2020-01-01T00:00:00Z\n")
+    live.wait(lambda: "retention.ms" in dialog.status.text())
+    assert not dialog.submit_button.isEnabled()
+    dialog.keep_timestamps.setChecked(False)
+    assert submit(live, dialog) == "Wrote 1 record to expiring."
+
+
 def test_generating_is_stopped_and_continued(live):
     select_new_topic(live, "generated")
     dialog = opened(live, "records.generate", GenerateDialog)

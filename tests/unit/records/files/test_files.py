@@ -116,7 +116,7 @@ def test_files_of_other_programs(tmp_path, name, content):
     ("name", "content", "options", "key", "value"),
     [
         ("a.jsonl", '{"id": 7, "value": 1.10}', {"key_field": "id"}, b"7", b'{"id": 7, "value": 1.10}'),
-        ("a.jsonl", '{"value": {"n": 0.12345678901234567890}}', {}, None, b'{"n":0.12345678901234567890}'),
+        ("a.jsonl", '{"value": {"n": 0.12345678901234567890}}', {}, None, b'{"n": 0.12345678901234567890}'),
         ("a.jsonl", '{"key": 1, "value": 2}', {"layout": RowLayout.VALUES}, None, b'{"key": 1, "value": 2}'),
         ("a.csv", "id,zip,total,note\n7,007,1.50,", {"key_field": "zip"}, b"007", b'{"id":7,"zip":"007","total":1.50,"note":null}'),
         ("a.csv", "id\n7", {"text_columns": frozenset({"id"})}, None, b'{"id":"7"}'),

@@ -108,7 +108,7 @@ def test_json_rewritten_by_redpanda_console_raises_a_warning(checked):
 
 @pytest.mark.parametrize(
     "content",
-    [[console(0, wrapped({"n": 7}, "avro", 6))], KCAT % b'"key":null,"payload":{"n": 7},"value_schema_id":1'],
+    [[console(0, wrapped({"n": 7}, "avro", 6))], KCAT % b'"key":null,"payload":{"n":7},"value_schema_id":1'],
     ids=["console", "kcat"],
 )
 def test_decoded_data_needs_a_format(checked, content):
