@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from kafkalab.records.exact_json import read_json_at, write_json
+from kafkalab.records.exact_json import RepeatedNameError, read_json, read_json_at, write_json
 
 _STRING_OR_BLANKS: Final = re.compile(r'("(?:[^"\\]++|\\.)*+")|[ \t\r\n]+')
 
@@ -31,6 +31,15 @@ class SourcedArray(list[Any]):
     def __init__(self, items: list[Any], source: str) -> None:
         super().__init__(items)
         self.source = source
+
+
+def has_repeated_names(text: str) -> bool:
+    """Whether any object in valid JSON has two members of one name."""
+    try:
+        read_json(text, allow_repeated_names=False)
+    except RepeatedNameError:
+        return True
+    return False
 
 
 def with_sources(data: Any, text: str, depth: int) -> Any:

@@ -16,11 +16,11 @@ from kafkalab.records.files.spreadsheets import QUOTED
 from kafkalab.records.formats import Format, FormatError
 from kafkalab.records.formats.plain import HEX, TEXT, repeated_name_error
 from kafkalab.records.formats.schema import brief
-from kafkalab.records.json_sources import SourcedObject, json_text, with_sources
+from kafkalab.records.json_sources import SourcedArray, SourcedObject, json_text, with_sources
 from kafkalab.records.record import Headers
 from kafkalab.records.times import parse_time
 
-HEADERS_DEPTH: Final = 2
+_HEADERS_DEPTH: Final = 2
 """How many levels below the list of headers a header's value is."""
 _NAMES: Final = {name.replace("_", ""): name for name in COLUMNS} | {
     "payload": "value",
@@ -64,6 +64,17 @@ def describes_record(written: Collection[str]) -> bool:
     return "value" in names and (len(written) == 1 or not names.isdisjoint(("key", "partition", "offset", "headers", "value_encoding")))
 
 
+def has_json_content(fields: Mapping[str, Any]) -> bool:
+    """Whether a key, a value or a header may be an object or array, as opposed to a string."""
+    contents = [fields.get("key"), fields.get("value")]
+    headers = fields.get("headers")
+    if isinstance(headers, list) and all(isinstance(header, dict) and "value" in header for header in headers):
+        contents += [header["value"] for header in headers]
+    else:
+        contents.append(headers)
+    return any(isinstance(content, (dict, list)) for content in contents)
+
+
 def reject_repeated(data: Any, names: Iterable[str]) -> None:
     """Reject an object in which one of these fields occurs twice, because only one of its values could be used."""
     if isinstance(data, SourcedObject) and len(data.members) > len(data) and (twice := data.repeated_names().intersection(names)):
@@ -100,7 +111,9 @@ def headers_of(data: Any, text: Format = TEXT) -> Headers:
     try:
         if isinstance(data, str):
             source = data.strip() or "[]"
-            data = with_sources(read_json(source), source, HEADERS_DEPTH)
+            data = with_sources(read_json(source), source, _HEADERS_DEPTH)
+        elif isinstance(data, SourcedObject | SourcedArray):
+            data = with_sources(data, data.source, _HEADERS_DEPTH)
         if data in (None, []):
             return ()
         if isinstance(data, dict):

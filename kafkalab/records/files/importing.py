@@ -15,9 +15,9 @@ from kafkalab.records.files import formulas, layouts, spreadsheets
 from kafkalab.records.files.cells import CellTypes
 from kafkalab.records.files.entries import Entry, EntryReader
 from kafkalab.records.files.fields import (
-    HEADERS_DEPTH,
     content_of,
     field_sources,
+    has_json_content,
     headers_of,
     lacks_zone,
     partition_in,
@@ -31,7 +31,7 @@ from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, resto
 from kafkalab.records.formats import Decoded, Format, FormatError, FormatKind, open_format
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.schema import brief
-from kafkalab.records.json_sources import on_one_line, with_sources
+from kafkalab.records.json_sources import has_repeated_names, on_one_line, with_sources
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
@@ -232,10 +232,13 @@ class RecordFile:
 
     def _record(self, entry: Entry) -> NewRecord:
         written = entry.data if isinstance(entry.data, dict) else {}
-        if written and not self.survey.is_table:
-            written = with_sources(written, entry.text, 1 + HEADERS_DEPTH)
+        fields = _fields(written)
+        # Finding the sources is slow, and a typical export needs none.
+        if not self.survey.is_table and written and (has_json_content(fields) or has_repeated_names(entry.text)):
+            written = with_sources(written, entry.text, 1)
             reject_repeated(written, field_sources(tuple(written)).values())
-        fields, origin = _fields(written), None if self.survey.is_table else origin_of(tuple(written))
+            fields = _fields(written)
+        origin = None if self.survey.is_table else origin_of(tuple(written))
         if len(fields) < len(written) and len(self.survey.ignored_fields) < PREVIEW_RECORDS:
             unused = written.keys() - field_sources(tuple(written)).values() - (BOOKKEEPING if origin else set())
             self.survey.ignored_fields.update(brief(name, 30) for name in unused)

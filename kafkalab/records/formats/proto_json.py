@@ -390,7 +390,8 @@ def _add_unknown_fields(message: Any, data: Any, path: str) -> None:
     except DecodeError, UnicodeDecodeError:
         raise _expected_error(place, translatable("encoded Protobuf fields")) from None
     # They come last, so a reader would prefer them to the user's value. An unknown value of a closed enum is such a field.
-    numbers = {field.field_number for field in UnknownFieldSet(added)} | {field.number for field, _ in added.ListFields()}
+    unknown = UnknownFieldSet(added)
+    numbers = {unknown[index].field_number for index in range(len(unknown))} | {field.number for field, _ in added.ListFields()}
     for field, _ in message.ListFields():
         if field.number in numbers and not is_repeated(field):
             raise _oneof_error(path, field.name, _UNKNOWN)

@@ -49,6 +49,7 @@ def test_keys_and_headers_keep_their_bytes(imported):
     for record in imported("a.jsonl", "\n".join(lines)):
         assert record.key == ODD.encode()
         assert record.headers == (("h", b"1"), ("h", ODD.encode()))
+    assert imported("d.jsonl", '{"key": "k", "value": "v", "headers": [{"key": "h", "value": [1, 2]}]}')[0].headers == (("h", b"[1, 2]"),)
     assert imported("b.jsonl", f'{{"id": {ODD}, "n": 1, "n": 2}}', key_field="id")[0].key == ODD.encode()
     assert imported("c.csv", 'value,headers\nv,"{""h"": 1, ""h"": 2}"')[0].headers == (("h", b"1"), ("h", b"2"))
 
