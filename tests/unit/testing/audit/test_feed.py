@@ -12,7 +12,7 @@ from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.testing.audit.feed import Feed, parse_feeds
 from kafkalab.testing.audit.finite_feed import numbered_record
 
-ORDERS = [b'{"id":1,"amount":12.50}', '{"id":2,"city":"Köln"}'.encode()]
+ORDERS = [b'{"id":1,"amount":12.50}', '{"id": 2, "city": "Köln"}'.encode()]
 ARRAY = '[\n  {\n    "id": 1,\n    "amount": 12.50\n  },\n  {"id": 2, "city": "Köln"}\n]\n'
 EXPORT = "".join(
     json.dumps({"topic": "old", "partition": 7, "offset": offset, "timestamp": 5, "key": key, "value": value, "headers": headers}) + "\n"
@@ -58,7 +58,7 @@ def test_plain_lines_are_fed_byte_for_byte(tmp_path: Path, name: str, lines: lis
     "text",
     [
         ARRAY,
-        ARRAY.replace("\n", ""),
+        f"[{b', '.join(ORDERS).decode()}]",
         ARRAY.strip("[]\n"),
         '{"id": 1,\n "amount": 12.50}\n{"id": 2, "city": "Köln"}',
         b"\n".join(ORDERS).decode(),
