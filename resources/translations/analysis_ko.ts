@@ -241,10 +241,6 @@
       <translation>이 예외를 감싼 예외는 “{key}”입니다.</translation>
     </message>
     <message>
-      <source>offsets {first}-{last} of {partition}</source>
-      <translation>{partition}의 오프셋 {first}-{last}</translation>
-    </message>
-    <message>
       <source>It had fetched {offsets}, and records of other partitions.</source>
       <translation>{offsets} 및 다른 파티션의 레코드를 페치했습니다.</translation>
     </message>
@@ -3596,6 +3592,10 @@
       <translation>{partition}의 오프셋 {offset}</translation>
     </message>
     <message>
+      <source>offsets {first}-{last} of {partition}</source>
+      <translation>{partition}의 오프셋 {first}-{last}</translation>
+    </message>
+    <message>
       <source>Offset {offset} may be the cause: {reason}.</source>
       <translation>오프셋 {offset}의 레코드가 원인일 수 있습니다: {reason}.</translation>
     </message>
@@ -4174,6 +4174,25 @@
     <message>
       <source>producer id {id}, epoch {epoch}</source>
       <translation>프로듀서 ID {id}, 에포크 {epoch}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/restart_skips.py</name>
+    <message>
+      <source>A restart in this group begins at the committed offsets, so it skips {records}, processed or not.</source>
+      <translation>이 그룹에서 재시작하면 커밋된 오프셋부터 읽으므로, 처리 여부와 관계없이 다음 레코드를 건너뜁니다: {records}.</translation>
+    </message>
+    <message>
+      <source>A restart in this group begins at {place}, so it skips offsets {first}-{last}, processed or not.</source>
+      <translation>이 그룹에서 재시작하면 {place}부터 읽으므로, 처리 여부와 관계없이 오프셋 {first}-{last}의 레코드를 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>A restart in this group begins at {place}, so it skips offset {first}, processed or not.</source>
+      <translation>이 그룹에서 재시작하면 {place}부터 읽으므로, 처리 여부와 관계없이 오프셋 {first}의 레코드를 건너뜁니다.</translation>
+    </message>
+    <message>
+      <source>{offsets} and records of other partitions</source>
+      <translation>{offsets} 및 다른 파티션의 레코드</translation>
     </message>
   </context>
   <context>

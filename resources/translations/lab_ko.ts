@@ -3390,4 +3390,11 @@
       <translation>프로세스 식별이 꺼져 있으면 종료된 멤버를 제거할 수 없습니다.</translation>
     </message>
   </context>
+  <context>
+    <name>kafkalab/lab/watchers/stacks.py</name>
+    <message>
+      <source>{name} must be true or false, not {value}.</source>
+      <translation>{name}은(는) true 또는 false여야 합니다. 입력한 값: {value}.</translation>
+    </message>
+  </context>
 </TS>

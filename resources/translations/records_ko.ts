@@ -202,6 +202,10 @@
       <translation>시간대가 없는 타임스탬프는 이 컴퓨터의 시간으로 읽습니다. 줄: {lines}.</translation>
     </message>
     <message>
+      <source>The topic's retention.ms cannot be read. With Kafka's default, the brokers would soon delete the records that are older than 7 days. Lines: {lines}.</source>
+      <translation>토픽의 retention.ms를 읽을 수 없습니다. Kafka 기본값이라면 브로커가 7일보다 오래된 레코드를 곧 삭제합니다. 해당 줄: {lines}.</translation>
+    </message>
+    <message>
       <source>Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column and set it to null.</source>
       <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
     </message>
@@ -334,6 +338,10 @@
     <message>
       <source>The timestamp {time} is outside the range allowed by the topic's {setting}. Change the config, or import without timestamps.</source>
       <translation>토픽의 {setting} 설정이 타임스탬프 {time} 값을 허용하지 않습니다. 설정을 바꾸거나 타임스탬프를 유지하지 마세요.</translation>
+    </message>
+    <message>
+      <source>The timestamp {time} is older than the retention of {topic}, so the brokers would soon delete the record. Turn off Keep timestamps to give the records new ones, or raise the topic's retention.ms (-1 keeps records forever).</source>
+      <translation>타임스탬프({time})가 {topic} 토픽의 보존 기간보다 오래되어 브로커가 이 레코드를 곧 삭제합니다. 타임스탬프 유지를 꺼서 새 타임스탬프를 붙이거나, 토픽의 retention.ms를 늘리세요(-1이면 무기한 보존).</translation>
     </message>
     <message>
       <source>The record is {size} bytes, but the topic's max.message.bytes is {limit}. Raise the limit or enable compression.</source>
@@ -537,8 +545,8 @@
   <context>
     <name>kafkalab/records/formats/avro_types.py</name>
     <message>
-      <source>A string in this record is not valid UTF-8. Invalid bytes are shown as � and are lost if you edit the record.</source>
-      <translation>이 레코드에 UTF-8이 아닌 문자열이 있습니다. 잘못된 바이트는 �로 표시되며, 편집하면 사라집니다.</translation>
+      <source>A string in this record is not valid UTF-8. Invalid bytes are shown as �.</source>
+      <translation>이 레코드에 UTF-8이 아닌 문자열이 있습니다. 잘못된 바이트는 �로 표시됩니다.</translation>
     </message>
     <message>
       <source>{field} must be {expected}, not {found}.</source>
@@ -707,6 +715,10 @@
   <context>
     <name>kafkalab/records/formats/plain.py</name>
     <message>
+      <source>The field “{name}” occurs twice in one object. Remove one of them.</source>
+      <translation>한 객체에 “{name}” 필드가 두 번 나옵니다. 하나를 지우세요.</translation>
+    </message>
+    <message>
       <source>Invalid UTF-8 at byte {position}.</source>
       <translation>바이트 위치 {position}에서 UTF-8 텍스트가 아닙니다.</translation>
     </message>
@@ -784,20 +796,20 @@
       <translation>레코드의 값이 {values}개를 넘거나 {depth}단계보다 깊이 중첩되어 있습니다.</translation>
     </message>
     <message>
-      <source>{field} is not valid UTF-8. Invalid bytes are shown as � and are lost if you edit the record.</source>
-      <translation>{field} 필드가 UTF-8이 아닙니다. 잘못된 바이트는 �로 표시되며, 편집하면 사라집니다.</translation>
+      <source>{field} is not valid UTF-8. Invalid bytes are shown as �.</source>
+      <translation>{field} 필드가 UTF-8이 아닙니다. 잘못된 바이트는 �로 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>The record has fields that are not in the schema. They are kept if you edit the record.</source>
+      <translation>레코드에 스키마에 없는 필드가 있습니다. 레코드를 편집해도 이 필드는 유지됩니다.</translation>
     </message>
     <message>
       <source>The required field {field} is missing.</source>
       <translation>필수 필드 {field}이(가) 없습니다.</translation>
     </message>
     <message>
-      <source>The record has fields that are not in the schema. They are not shown, and are lost if you edit the record.</source>
-      <translation>레코드에 스키마에 없는 필드가 있습니다. 이 필드는 표시되지 않으며, 레코드를 편집하면 사라집니다.</translation>
-    </message>
-    <message>
-      <source>{field} is a number that JSON cannot represent. It is shown as a string and will be saved as a string if you edit the record.</source>
-      <translation>{field} 필드는 JSON에 없는 숫자입니다. 텍스트로 표시되며, 편집하면 텍스트가 됩니다.</translation>
+      <source>{field} is a number that JSON cannot represent. It is shown as a string.</source>
+      <translation>{field} 필드는 JSON에 없는 숫자입니다. 텍스트로 표시됩니다.</translation>
     </message>
     <message>
       <source>{field} is not a valid {type}, and is shown in its raw form.</source>
@@ -822,6 +834,10 @@
     <message>
       <source>The type {name} is not defined.</source>
       <translation>타입 {name}이(가) 정의되어 있지 않습니다.</translation>
+    </message>
+    <message>
+      <source>encoded Protobuf fields</source>
+      <translation>인코딩된 Protobuf 필드</translation>
     </message>
     <message>
       <source>The field {field} must be {reason}.</source>

@@ -592,10 +592,6 @@
         <numerusform>레코드 {n}개를 가져올 수 있습니다.</numerusform>
       </translation>
     </message>
-    <message>
-      <source>Retention is based on record timestamps. The oldest timestamp is {time}.</source>
-      <translation>보존 기간은 타임스탬프부터 계산되며 가장 오래된 것은 {time}입니다.</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/writing/original_choice.py</name>
