@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Final
 import typer
 
 from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.terminal_output import unescaped
 from kafkalab.engine.common.texts import one_line
 
@@ -98,7 +99,7 @@ def copy_command(
         with closing(_CopyMeter()) as meter:
             plan = plan_copy(*sides, options, on_progress=meter.show)
     except CopyError as error:
-        typer.echo(f"kafkalab copy: {error}", err=True)
+        typer.echo(f"kafkalab copy: {own_secrets().mask(str(error))}", err=True)
         raise typer.Exit(EXIT_FAILED) from None
     _print(plan.lines())
     if plan.problems or dry_run or not (yes or (sys.stdin.isatty() and typer.confirm("Copy?"))):

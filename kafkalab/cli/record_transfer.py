@@ -21,6 +21,7 @@ from kafkalab.client.security import ClientSecurity
 from kafkalab.client.transport import CANCELLED
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.terminal_output import write_utf8
 from kafkalab.engine.common.texts import counted
 from kafkalab.lab.errors import HostError
@@ -221,8 +222,9 @@ def _records(count: int) -> str:
 
 
 def _tell(*lines: str) -> None:
+    secrets = own_secrets()
     for line in lines:
-        typer.echo(line, err=True)
+        typer.echo(secrets.mask(line), err=True)
 
 
 def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
