@@ -36,6 +36,9 @@ _PASSWORD: Final = re.compile(
       | (?<=://) [^\s/:@\[]{{0,200}} : (?!\d*/) ((?:(?!://)[^\s@"'])+) @  # Base64 has slashes.
       | (?<=://) [^\s/:@]{{0,200}} : (?!\d+…) ([^\s/@…]+) …  # A URL that was cut in its password.
       | (?<=:thin:) [^\s/@]{{1,200}} / ([^\s@]{{1,500}}) @
+      | (?<=[?&;]) (?:sig|signature|x-amz-signature|x-goog-signature) = ([^\s&;"']+)  # A signed URL grants access by itself.
+      | (?<=://) (?:hooks\.slack\.com/\w{{1,20}} | discord(?:app)?\.com/api/webhooks) / ([\w/-]+)
+      | (?<![\w-]) (?:-u|--user) [ =] ["']? [^\s:"']{{1,200}} : (?!\d+(?!\S)) ([^\s"']+)  # As for curl. Docker's is a user and a group ID.
       | authorization \W{{1,6}} (?:bearer|basic|token) \ ([^\s"'\\,;]+)
       | (?<![\w-]) {OPTION} [ \t]{{1,40}} (?: {_QUOTED} | (?!--|-\w?(?!\S)) ([^\s"'] \S*) )
       | (?P<name>{NAME_END_IN_TEXT}) (?!{_DIRECTORY}) (?:
@@ -45,7 +48,7 @@ _PASSWORD: Final = re.compile(
         )""",
     re.IGNORECASE | re.VERBOSE,
 )
-_HINTS: Final = ("://", ":thin:", "auth", *PARTS)
+_HINTS: Final = ("://", ":thin:", "auth", "sig", "-u", *PARTS)
 """Each match of ``_PASSWORD`` needs one of these."""
 _FIELD_OPENING: Final = re.compile(r"""[=:] ?(["'])$""")
 _NAME_LENGTH_MAX: Final = 80
@@ -54,6 +57,9 @@ _MAY_HAVE_SPACES: Final = ("password", "passwd", "passphrase", "pwd", "secret")
 _SEPARATORS: Final = {"?": "&", "&": "&", ";": ";", ",": ","}
 """For the character before a name, what separates the fields of that list."""
 _ASSIGNMENT: Final = re.compile(r"(?<![\w.-])([\w.-]+)=(?!(?:true|false)(?:,|$))(?=.)", re.IGNORECASE)
+_USER_AND_PASSWORD: Final = re.compile(r"[^:]+:(?!\d+$|//)(.+)")
+_ATTACHED_PASSWORD: Final = re.compile(r"-p(?![a-z_=.-]*$|[\d:.=]*$|[a-z-]*=)(.{6,})")
+"""As for mysql. It is neither an option such as ``-profile``, nor a port."""
 _SCRIPT_OPTIONS: Final = ("-c", "-lc", "/c")
 
 
@@ -87,10 +93,12 @@ def find_in_arguments(command: Sequence[str]) -> Iterator[list[Span]]:
     for previous, word in pairwise(("", *command)):
         if is_password_option(previous) and not re.fullmatch(r"--.*|-\w?", word):
             yield [Span(0, len(word))]
+        elif found := (_USER_AND_PASSWORD if previous in ("-u", "--user") else _ATTACHED_PASSWORD).fullmatch(word):
+            yield [Span(*found.span(1))]
         elif previous in _SCRIPT_OPTIONS and " " in word:
             yield []
         else:
-            secret = next((found for found in _ASSIGNMENT.finditer(word) if _names_secret(found[1])), None)
+            secret = next((each for each in _ASSIGNMENT.finditer(word) if _names_secret(each[1])), None)
             yield [] if secret is None else [Span(secret.end(), len(word))]
 
 

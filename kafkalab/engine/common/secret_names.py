@@ -11,7 +11,9 @@ _WORDS: Final = "password|passwd|passphrase|secret|token|apikey"
 _RECORD_KEYS: Final = ("partition", "message", "record", "shard", "sort", "idempotency")
 """``PARTITION_KEY`` and the like name a field of the data. Hiding it would hide the cause of a ``KeyError``."""
 _KEY: Final = "[._-]" + "".join(f"(?<!(?<![a-z]){word}[._-])" for word in _RECORD_KEYS) + "key"
-_ENDINGS: Final = rf"{_WORDS}|(?:api|access|secret|private)[._-]?key(?:[._-]base)?|[._-](?:pass|pwd?|pat|dsn|credentials?|user.info)"
+_ENDINGS: Final = (
+    rf"{_WORDS}|(?:api|access|account|secret|private)[._-]?key(?:[._-]base)?|[._-](?:pass|pwd?|pat|dsn|credentials?|user.info)"
+)
 _ABOUT_SECRET: Final = re.compile(r"[._-](?:file|path|dir|location|url|uri|endpoint|name|type|topic|ms|seconds|ttl)$", re.IGNORECASE)
 
 NAME_END: Final = rf"(?:{_ENDINGS}|{_KEY})"
@@ -26,11 +28,15 @@ PARTS: Final = ("pass", "pw", "secret", "token", "key", "credential", "info", "d
 """Every match of these patterns contains one of these. Looking for them is much faster than a pattern."""
 
 _VARIABLE: Final = re.compile(rf"(?:{_WORDS})(?![a-z])|(?:{NAME_END}|.pwd(?<!oldpwd))$|^KAFKALAB_PYTHON_HOOK$", re.IGNORECASE)
+_WEBHOOK: Final = re.compile(r"webhook(?:[._-]ur[il])?$", re.IGNORECASE)
+"""Whoever knows a webhook's URL can use it."""
 _OPTION: Final = re.compile(OPTION, re.IGNORECASE)
 
 
 def is_secret_variable(name: str) -> bool:
     """Whether a variable holds a secret. ``PASSWORD_FILE`` only describes one, and ``PWD`` is a directory."""
+    if _WEBHOOK.search(name):
+        return True
     return _VARIABLE.search(name) is not None and _ABOUT_SECRET.search(name) is None
 
 

@@ -53,6 +53,10 @@ SECRETS = {
     "a URL": "amqp://shop:zq@zq:zq@broker/orders",
     "a slash in a URL": "amqp://shop:zq/zq@broker/orders",
     "a user with a domain": "mysql://shop@eu:zq@db/orders",
+    "an Azure key": "AccountName=shop;AccountKey=zq+zq/zq==;EndpointSuffix=core.windows.net",
+    "a signed URL": "https://files/orders.csv?sv=2025&sig=zq%2Bzq&sp=r",
+    "a webhook": "posting to https://hooks.slack.com/services/zq1/zq2/zq3",
+    "a user for curl": "curl -u shop:zq:zq https://api",
     "an option": "billing --api-token  -zq,zq",
     "a header": "Authorization: Token zq:zq",
     "a variable": f"rejected {VARIABLE}",
@@ -65,6 +69,9 @@ ARGUMENTS = [
     ["--env", "STRIPE_KEY=zq zq"],
     ["--add-config", "a=b,secret.id=zq"],
     ["-p", VARIABLE],
+    ["-pzq7zq7zq"],
+    ["--user", "shop:zq zq"],
+    ["--env", "ALERT_WEBHOOK_URL=https://chat/zq"],
 ]
 LEAKS = ("zq", b64encode(f"shop:{VARIABLE}".encode()).decode()[8:24])
 
@@ -184,3 +191,9 @@ def test_a_hint_cannot_set_the_mask_as_a_password():
 def test_requested_output_and_records_are_not_masked():
     assert "zq" in result_text([OutputLine(START_MS, SECRETS["separators"])])
     assert "zq" in result_text(SECRETS["separators"])
+
+
+@pytest.mark.parametrize("words", [["-profile"], ["-p127.0.0.1:9092"], ["-parallel=16"], ["-u", "1000:1000"], ["python", "-u", "a.py"]])
+def test_ordinary_short_options_are_not_masked(words):
+    assert own_secrets().mask_command(words) == words
+    assert own_secrets().mask(" ".join(words)) == " ".join(words)
