@@ -126,6 +126,7 @@ class Lab(LocalCluster):
             raise HostError(text.format(path=os.fspath(record)))
         check_types(HostError, bool, control=control, record_contents=record_contents, identify_processes=identify_processes)
         check_types(HostError, bool, schema_registry=False if schema_registry is None else schema_registry)
+        check_types(HostError, bool, combined=combined, secure=False if secure is None else secure)
         check_types(HostError, int | None, schema_registry_port=schema_registry_port)
         if schema_registry is None and schema_registry_port is not None:
             schema_registry = True

@@ -17,6 +17,8 @@ from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.classics import ALIASES as FAULT_ALIASES
+from kafkalab.lab.arguments import check_types
+from kafkalab.lab.errors import HostError
 
 NodeId = Annotated[int, "node"]
 """A command argument that holds a node id."""
@@ -209,6 +211,12 @@ class Command:
         """
         inspect.signature(self.method).bind(None, *args, **named)
         return Call(self, tuple(args), MappingProxyType(named))
+
+    def reject_text_switches(self, args: Sequence[object], named: Mapping[str, object]) -> None:
+        """Raise :class:`HostError` if a switch is given as text, because Python takes ``"false"`` for true."""
+        given = {**dict(zip((parameter.name for parameter in self.parameters), args, strict=False)), **named}
+        switches = {parameter.name for parameter in self.parameters if parameter.kind is Kind.FLAG}
+        check_types(HostError, bool, **{name: value for name, value in given.items() if name in switches and isinstance(value, str)})
 
     def read(self, words: Sequence[str]) -> Call:
         """Parse the arguments of a command that was entered as text, and return a :class:`Call`.

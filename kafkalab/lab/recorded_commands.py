@@ -112,6 +112,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
 def _recorded(command: Command) -> Callable[..., Any]:
     @wraps(command.method)
     def note_and_run(self: RecordedCommands, *args: Any, **named: Any) -> Any:
+        command.reject_text_switches(args, named)
         run = getattr(super(RecordedCommands, self), command.name)
         if self._recorder is None or getattr(_THREAD, "is_in_command", False):
             return run(*args, **named)
