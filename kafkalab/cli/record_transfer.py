@@ -44,7 +44,7 @@ CLIENT_ID: Final = "kafkalab-import"
 EXIT_FAILED: Final = 1
 ACCEPTABLE: Final = (
     *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES, Matter.OLD_TIMESTAMPS),
-    *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
+    *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON, Matter.UNCOMMITTED),
 )
 """The import warnings that ``--accept`` can override. Warnings about an ambiguous layout, delimiter or header row are not included. The
 user must resolve those with the corresponding option.

@@ -206,6 +206,10 @@
       <translation>토픽의 retention.ms를 읽을 수 없습니다. Kafka 기본값이라면 브로커가 7일보다 오래된 레코드를 곧 삭제합니다. 해당 줄: {lines}.</translation>
     </message>
     <message>
+      <source>Some records were in an open or aborted transaction when they were exported. Once imported, every consumer receives them. Lines: {lines}.</source>
+      <translation>일부 레코드는 내보낼 당시 열려 있거나 중단된 트랜잭션에 속해 있었습니다. 가져오면 모든 컨슈머가 이 레코드를 받습니다. 줄: {lines}.</translation>
+    </message>
+    <message>
       <source>Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column and set it to null.</source>
       <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
     </message>

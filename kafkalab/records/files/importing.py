@@ -51,6 +51,10 @@ _DOUBTS_OF_LINES: Final = {
         "The topic's retention.ms cannot be read. With Kafka's default, the brokers would soon delete the records that are older than 7 "
         "days. Lines: {lines}."
     ),
+    Matter.UNCOMMITTED: translatable(
+        "Some records were in an open or aborted transaction when they were exported. Once imported, every consumer receives them. "
+        "Lines: {lines}."
+    ),
     Matter.EMPTY_VALUES: translatable(
         "Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column "
         "and set it to null."
@@ -254,6 +258,8 @@ class RecordFile:
                     "The record has no “value” field. Add the field, or import entire JSON objects or table rows as record values."
                 ),
             )
+        if "offset" in written and written.get("transaction") in ("undecided", "aborted"):
+            self._mark(Matter.UNCOMMITTED, entry.line)
         if self.survey.is_table:
             self._read_cells(fields, entry.line)
         if isinstance(topic := fields.get("topic"), str) and len(self._topics) <= _LISTED_MAX:

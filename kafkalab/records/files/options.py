@@ -70,6 +70,7 @@ class Matter(StrEnum):
     ROUNDED_NUMBERS = "rounded-numbers"
     LOCAL_TIMES = "local-times"
     OLD_TIMESTAMPS = "old-timestamps"
+    UNCOMMITTED = "uncommitted"
     EMPTY_VALUES = "empty-values"
     TOTAL_ROW = "total-row"
     REWRITTEN_JSON = "rewritten-json"
