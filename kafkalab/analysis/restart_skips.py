@@ -39,11 +39,11 @@ def skip_sentence(
     if failed is not None and (is_one_by_one or not first.holds(failed)):
         return ""
     if len(skips) > 1:
-        text = translatable("A restart in this group begins at the committed offsets, so it skips {records}, processed or not.")
+        text = translatable("A restart in this group begins at the committed offsets, so it skips whatever was unfinished in {records}.")
         return text.format(records=_list_of(skips))
-    text = translatable("A restart in this group begins at {place}, so it skips offsets {first}-{last}, processed or not.")
+    text = translatable("A restart in this group begins at {place}, so it skips any of offsets {first}-{last} that were unfinished.")
     if is_one_by_one:
-        text = translatable("A restart in this group begins at {place}, so it skips offset {first}, processed or not.")
+        text = translatable("A restart in this group begins at {place}, so it skips offset {first} if that was unfinished.")
     place = place_of(RecordPosition(first.topic, first.partition, skips[0].committed_offset))
     return text.format(place=place, first=first.start_offset, last=first.end_offset - 1)
 

@@ -16,6 +16,7 @@ from kafkalab.engine.telemetry.findings import Finding
 
 MESSAGE_LENGTH_MAX: Final = 200
 RANGES_TOLD_MAX: Final = 3
+_KILLED: Final = 128 + 9
 _NO_OFFSET: Final = "Where the group has no offset, auto.offset.reset decides whether a restart reads these records again or skips them."
 
 
@@ -54,6 +55,18 @@ def earlier_exception_lines(summary: ApplicationSummary) -> list[str]:
     if earlier is None:
         return []
     return [f"an earlier start printed {_exception_lines(earlier)[0]}. {earlier.explanation}".rstrip()]
+
+
+def kill_lines(summary: ApplicationSummary) -> list[str]:
+    """Say what a restart skips after a signal has ended the process. It has then printed no exception, and no finding blames it."""
+    status = last_exit_status(summary)
+    is_by_signal = status is not None and status >= FAILURE_STATUSES.stop
+    if not (status == _KILLED or (is_by_signal and summary.has_abandoned_group)):
+        return []
+    partitions = ((reads.topic, each) for reads in summary.reads for each in reads.partitions if each.first_offset >= 0)
+    received = [OffsetRange(topic, each.partition, each.first_offset, each.position) for topic, each in partitions]
+    sentence = skip_sentence(received, None, partial(committed_in, summary))
+    return [sentence] if sentence else []
 
 
 def _is_part_of(finding: Finding, evidence: ExceptionSummary | StackSample) -> bool:

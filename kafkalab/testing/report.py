@@ -21,7 +21,7 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.summary_index import SummaryIndex
-from kafkalab.testing.incidents import earlier_exception_lines, incident_of
+from kafkalab.testing.incidents import earlier_exception_lines, incident_of, kill_lines
 
 if TYPE_CHECKING:
     from kafkalab.host.api import Lab
@@ -82,7 +82,9 @@ def application_lines(summaries: Sequence[ApplicationSummary], findings: Sequenc
 def _lines_of_application(summary: ApplicationSummary, findings: Sequence[Finding]) -> Iterator[str]:
     incident = incident_of(summary, findings)
     details = (*scope_lines(summary), *summary.lines, *earlier_exception_lines(summary))
-    if incident is not None:
+    if incident is None:
+        details = (*details, *kill_lines(summary))
+    else:
         yield one_line(incident.heading)
         yield from (f"  {one_line(line)}" for line in incident.details)
         findings = [finding for finding in findings if finding not in incident.findings]

@@ -4179,16 +4179,16 @@
   <context>
     <name>kafkalab/analysis/restart_skips.py</name>
     <message>
-      <source>A restart in this group begins at the committed offsets, so it skips {records}, processed or not.</source>
-      <translation>이 그룹에서 재시작하면 커밋된 오프셋부터 읽으므로, 처리 여부와 관계없이 다음 레코드를 건너뜁니다: {records}.</translation>
+      <source>A restart in this group begins at the committed offsets, so it skips whatever was unfinished in {records}.</source>
+      <translation>이 그룹으로 다시 시작하면 커밋된 오프셋부터 읽으므로 {records} 중 처리를 마치지 못한 레코드는 건너뜁니다.</translation>
     </message>
     <message>
-      <source>A restart in this group begins at {place}, so it skips offsets {first}-{last}, processed or not.</source>
-      <translation>이 그룹에서 재시작하면 {place}부터 읽으므로, 처리 여부와 관계없이 오프셋 {first}-{last}의 레코드를 건너뜁니다.</translation>
+      <source>A restart in this group begins at {place}, so it skips any of offsets {first}-{last} that were unfinished.</source>
+      <translation>이 그룹으로 다시 시작하면 {place}부터 읽으므로 오프셋 {first}-{last} 중 처리를 마치지 못한 레코드는 건너뜁니다.</translation>
     </message>
     <message>
-      <source>A restart in this group begins at {place}, so it skips offset {first}, processed or not.</source>
-      <translation>이 그룹에서 재시작하면 {place}부터 읽으므로, 처리 여부와 관계없이 오프셋 {first}의 레코드를 건너뜁니다.</translation>
+      <source>A restart in this group begins at {place}, so it skips offset {first} if that was unfinished.</source>
+      <translation>이 그룹으로 다시 시작하면 {place}부터 읽으므로 오프셋 {first}의 처리를 마치지 못했다면 그 레코드는 건너뜁니다.</translation>
     </message>
     <message>
       <source>{offsets} and records of other partitions</source>

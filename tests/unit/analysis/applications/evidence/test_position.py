@@ -86,7 +86,7 @@ def test_a_crash_says_which_records_a_restart_skips(working, program, exception,
     program.end(1)
     expected = [] if skipped is None else [(str(commits[-1]), skipped)]
     for text in (summary_text(working), working.summary.exceptions[0].explanation):
-        assert re.findall(r"begins at offset (\d+) .*? skips (offsets? [\d-]+)", text) == expected
+        assert re.findall(r"begins at offset (\d+) .*? skips (?:any of )?(offsets? [\d-]+)", text) == expected
 
 
 @pytest.mark.parametrize(("idle_s", "is_mentioned"), [(0, True), (20, False)])
