@@ -14,6 +14,7 @@ from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.reading.logs import PartitionUnavailable
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.records.tracing.originals import Evidence, evidence_of
 from kafkalab.records.writing.lookups import Candidate, find_candidates, find_copies
@@ -227,7 +228,13 @@ class Resending:
 
     def _find_copies(self, client: KafkaClient) -> None:
         for target, entries in self._versions_by_target().items():
-            copies = find_copies(client, target, {(version.content.key, version.content.value) for _, version in entries})
+            try:
+                copies = find_copies(client, target, {(version.content.key, version.content.value) for _, version in entries})
+            except PartitionUnavailable:
+                if self._compaction[target.topic] is False:
+                    raise
+                # The search for newer values fails too, which holds the records until the user decides.
+                continue
             for resend, version in entries:
                 copy = copies.get((version.content.key, version.content.value))
                 # Some frameworks give a dead letter the timestamp of its original.
