@@ -21,9 +21,8 @@ from kafkalab.grading.trial import Trial
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.nodes.rule_control import AddedRule
 from kafkalab.lab.snapshot import GroupMemberSnapshot
-from kafkalab.testing.audit.application_faults import AUTO_COMMIT_WAIT_S, UNTIL_REMOVED_MS, WRITE_WAIT_S, kill_application
 from kafkalab.testing.audit.finite_feed import Stage, numbers_in
-from kafkalab.testing.audit.testbed import Script
+from kafkalab.testing.audit.steps import AUTO_COMMIT_WAIT_S, UNTIL_REMOVED_MS, WRITE_WAIT_S, Script, kill_application, wait_until
 from kafkalab.testing.audit.unreplicated_write import accept_unreplicated_write
 
 HOLD_MARGIN_S: Final = 2.0
@@ -43,16 +42,10 @@ REJECTION: Final = "INVALID_RECORD"
 """An error that producers do not retry. Unlike an authorization error, it appears only in the delivery result."""
 
 
-def _until(condition: Callable[[], object]) -> Script:
-    """Wait for the program. The run ends if it stays idle instead."""
-    while not condition():
-        yield
-
-
 def _feed(trial: Trial, stage: Stage) -> Script:
     trial.testbed.feed.release(stage, interval_s=0)
     count = sum(numbers_in(feed, stage).stop for feed in trial.testbed.feed.feeds)
-    yield from _until(lambda: len(trial.seen.positions) >= count)
+    yield from wait_until(lambda: len(trial.seen.positions) >= count)
 
 
 def _feed_at_once(trial: Trial, stage: Stage) -> Script:
@@ -72,7 +65,7 @@ def _warm_up(trial: Trial) -> Script:
     """Let a service handle its first records undisturbed."""
     if trial.seen.spec.is_service:
         yield from _feed(trial, Stage.BEFORE_FAULT)
-        yield from _until(lambda: not trial.seen.missing)
+        yield from wait_until(lambda: not trial.seen.missing)
 
 
 def _hold_s(trial: Trial, least_s: float = 0.0) -> float:
@@ -129,7 +122,7 @@ def _hold_one_write(trial: Trial) -> AddedRule:
 def _none(trial: Trial) -> Script:
     if trial.seen.spec.is_service:
         yield from _feed(trial, Stage.BEFORE_FAULT)
-        yield from _until(lambda: trial.is_fetching)
+        yield from wait_until(lambda: trial.is_fetching)
         yield from _feed(trial, Stage.AFTER_FAULT)
 
 
@@ -141,7 +134,7 @@ def _slow_broker(trial: Trial) -> Script:
     yield from _warm_up(trial)
     _hold_one_write(trial)
     yield from _feed(trial, Stage.AFTER_FAULT)
-    yield from _until(testbed.row_matched_by_rule)
+    yield from wait_until(testbed.row_matched_by_rule)
     yield from _hold_write(trial, lambda: False, _write_hold_s(trial))
     trial.strike(translatable("A broker delayed your program's writes."))
     if trial.seen.status is None:
@@ -153,7 +146,7 @@ def _full_queue(trial: Trial) -> Script:
     seen = trial.seen
     trial.testbed.host.add_rule("Produce", hold=True)
     seen.may_give_up = True
-    yield from _until(lambda: _is_held(trial, "Produce") or seen.status is not None)
+    yield from wait_until(lambda: _is_held(trial, "Produce") or seen.status is not None)
     yield from trial.hold(lambda: seen.status is not None, _hold_s(trial))
     if seen.queue_length is None:
         trial.strike(translatable("The brokers delayed your program's writes. The check cannot shorten this producer's queue."))
@@ -168,7 +161,7 @@ def _lost_response(trial: Trial) -> Script:
     yield from _warm_up(trial)
     trial.testbed.host.add_rule("Produce", topic=trial.seen.spec.output.topic, close=True, after_work=True, times=1)
     yield from _feed(trial, Stage.AFTER_FAULT)
-    yield from _until(trial.testbed.row_matched_by_rule)
+    yield from wait_until(trial.testbed.row_matched_by_rule)
     trial.strike(translatable("The broker stored a batch, but the connection broke before its response arrived."))
 
 
@@ -191,7 +184,7 @@ def _unreplicated_write(trial: Trial) -> Script:
     else:
         testbed.host.kill(leader_id)
         testbed.host.clear_rules()
-    yield from _until(lambda: testbed.host.describe(sync=False).node(leader_id).fenced)
+    yield from wait_until(lambda: testbed.host.describe(sync=False).node(leader_id).fenced)
     yield from _feed(trial, Stage.AFTER_FAULT)
 
 
@@ -203,7 +196,7 @@ def _slow_failover(trial: Trial, leader_id: int) -> Script:
     host.clear_rules()
     # A delayed write still counts if the program gives up on it, so sending it again as a new record makes a duplicate.
     retries = host.add_rule("Produce", delay_ms=UNTIL_REMOVED_MS)
-    yield from _until(lambda: retries.hits or trial.seen.status is not None or running_s() >= deadline_s)
+    yield from wait_until(lambda: retries.hits or trial.seen.status is not None or running_s() >= deadline_s)
     if trial.seen.status is None:
         yield from _hold_write(trial, lambda: False, deadline_s - running_s())
     if trial.seen.status is None:
@@ -229,12 +222,12 @@ def _reject_first_write(trial: Trial) -> Script:
 
     rule = trial.testbed.host.add_rule("Produce", topic=topic, error=REJECTION, times=1)
     yield from _feed(trial, Stage.BEFORE_FAULT)
-    yield from _until(lambda: rule.state.hits)
+    yield from wait_until(lambda: rule.state.hits)
     text = translatable("The broker rejected your program's first write to {topic} with {error}, which a producer does not retry.")
     trial.strike(text.format(topic=topic, error=REJECTION))
     yield from trial.hold(lambda: is_decided() or trial.restarts, _hold_s(trial, AUTO_COMMIT_WAIT_S))
     if trial.restarts:
-        yield from _until(is_decided)
+        yield from wait_until(is_decided)
     # A transaction's offsets can become visible just before its records.
     yield from trial.hold(lambda: not seen.missing, HOLD_MARGIN_S)
     if not seen.missing:
@@ -258,7 +251,7 @@ def _reject_later_writes(trial: Trial) -> Script:
     partition = None if seen.case.malformed_record else next(iter(_targets(trial)), None)
     rule = host.add_rule("Produce", topic=topic, partition=partition, error=REJECTION)
     yield from _feed_at_once(trial, Stage.DURING_FAULT)
-    yield from _until(lambda: rule.state.hits)
+    yield from wait_until(lambda: rule.state.hits)
     text = translatable("The broker rejected a write to {topic} with {error}, which a producer does not retry.")
     trial.strike(text.format(topic=topic if partition is None else f"{topic}-{partition}", error=REJECTION))
     yield from trial.hold(has_reacted, _hold_s(trial, AUTO_COMMIT_WAIT_S))
@@ -274,13 +267,13 @@ def _crash_after_commit(trial: Trial) -> Script:
     yield from _warm_up(trial)
     writes = _hold_one_write(trial)
     yield from _feed_at_once(trial, Stage.DURING_FAULT)
-    yield from _until(lambda: _is_held(trial, "Produce") or seen.commits_without_output())
+    yield from wait_until(lambda: _is_held(trial, "Produce") or seen.commits_without_output())
     yield from _hold_write(trial, seen.commits_without_output, _write_hold_s(trial, AUTO_COMMIT_WAIT_S))
     if seen.requests.transactional_ids and not seen.commits_without_output():
         # A write in a transaction is not safe until the transaction has ended.
         host.add_rule("EndTxn", hold=True)
         host.remove_rule(writes.id)
-        yield from _until(lambda: _is_held(trial, "EndTxn") or seen.commits_without_output())
+        yield from wait_until(lambda: _is_held(trial, "EndTxn") or seen.commits_without_output())
         yield from trial.hold(seen.commits_without_output, HOLD_MARGIN_S)
     yield from _kill_at_write(trial)
     if seen.case.every_write and not seen.early_commits:
@@ -338,12 +331,12 @@ def _crash_before_commit(trial: Trial) -> Script:
     host.add_rule("OffsetCommit", hold=True)
     in_transaction = host.add_rule("TxnOffsetCommit", hold=True)
     yield from _feed_at_once(trial, Stage.DURING_FAULT)
-    yield from _until(lambda: _is_held(trial, "OffsetCommit", "TxnOffsetCommit"))
+    yield from wait_until(lambda: _is_held(trial, "OffsetCommit", "TxnOffsetCommit"))
     if _is_held(trial, "TxnOffsetCommit"):
         # Only the transaction with the offsets is stopped. An earlier one with the output must be able to commit.
         host.add_rule("EndTxn", hold=True)
         host.remove_rule(in_transaction.id)
-        yield from _until(lambda: _is_held(trial, "EndTxn"))
+        yield from wait_until(lambda: _is_held(trial, "EndTxn"))
     else:
         yield from trial.hold(lambda: any(map(seen.comparison.has_output, seen.uncommitted)), _hold_s(trial, WRITE_WAIT_S))
     yield from _kill(trial, translatable("Your program was killed just before a commit took effect, and restarted."))
@@ -372,7 +365,7 @@ def _second_instance(trial: Trial) -> Script:
     # The requests behind the delayed one wait too, but only on its connection.
     rules = [testbed.host.add_rule("Produce", node=broker, delay_ms=UNTIL_REMOVED_MS, times=1) for broker in _slow_brokers(trial)]
     yield from _feed(trial, Stage.BEFORE_FAULT)
-    yield from _until(lambda: _is_held(trial, "Produce"))
+    yield from wait_until(lambda: _is_held(trial, "Produce"))
     first_ids = {member.member_id for member in _members(trial)}
 
     def newcomers() -> list[GroupMemberSnapshot]:
@@ -397,7 +390,7 @@ def _second_instance(trial: Trial) -> Script:
         yield from trial.hold(is_shared, trial.idle_limit_s)
     seen.is_shared = len(_members(trial)) > max(1, len(first_ids))
     yield from _feed(trial, Stage.DURING_FAULT)
-    yield from _until(lambda: not seen.missing)
+    yield from wait_until(lambda: not seen.missing)
     testbed.instances.stop_latest()
     for member in newcomers():
         # It may have left by itself.

@@ -8,7 +8,6 @@ from typing import Final
 from kafkalab.analysis.findings.libraries import Libraries
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.requests.fetches import Fetches
-from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.client.groups import committed_offsets
 from kafkalab.client.offsets import partitions_of
@@ -22,11 +21,11 @@ from kafkalab.grading.history import Exit
 from kafkalab.grading.observation import Observation
 from kafkalab.grading.overload import OverloadWatch
 from kafkalab.grading.targets import expected_partitions
-from kafkalab.testing.audit.application_faults import expire_sessions
-from kafkalab.testing.audit.instances import Interrupted
+from kafkalab.testing.audit.instances import pause
 from kafkalab.testing.audit.output_reader import OutputReader
 from kafkalab.testing.audit.progress import WORK_OF, WRITING
-from kafkalab.testing.audit.testbed import Script, Testbed, wait_until
+from kafkalab.testing.audit.steps import Script, expire_sessions, wait_until
+from kafkalab.testing.audit.testbed import Testbed
 
 ROUND_S: Final = 0.1
 CONNECT_LIMIT_S: Final = 90.0
@@ -59,7 +58,6 @@ class Trial:
         self.expected_partitions: Final = expected_partitions(seen, baseline)
         self.usual_work_s: Final = 0.0 if baseline is None else baseline.worked_s
         self.idle_limit_s: Final = IDLE_LIMIT_S + (0.0 if baseline is None else 2 * baseline.startup_s)
-        self._history = RequestHistory(keeps_rows=False)
         self._libraries = Libraries()
         self._fetches = Fetches(testbed.feed.partitions)
         self._reader = OutputReader(testbed.client)
@@ -108,11 +106,11 @@ class Trial:
         steps = self._noting_end(script)
         next(steps, None)
         while testbed.feed.is_writing:
-            _pause(cancel)
+            pause(cancel, ROUND_S)
         testbed.instances.start()
         self._started_s = time.monotonic()
         while not self._is_over():
-            _pause(cancel)
+            pause(cancel, ROUND_S)
             overload.raise_if_overloaded()
             status = testbed.instances.poll()
             if seen.status is None and status is not None:
@@ -127,7 +125,7 @@ class Trial:
                 next(steps, None)
             self._note_activity()
         # A delay in the last round is reported by another thread.
-        _pause(cancel)
+        pause(cancel, ROUND_S)
         overload.raise_if_overloaded()
         if self.restarts:
             seen.fault = joined((seen.fault, translatable("Your program exited by itself, and was restarted.")), " ")
@@ -167,8 +165,7 @@ class Trial:
 
     def _read_requests(self) -> None:
         seen = self.seen
-        finished = self._history.update(self.testbed.host.read_requests(self._history.cursor, sync=True)).finished
-        self.testbed.rows = (*finished, *self._history.unfinished)
+        finished = self.testbed.read_requests(sync=True)
         if not seen.requests.has_connected:
             seen.startup_s = time.monotonic() - self._started_s
         for row in finished:
@@ -245,8 +242,3 @@ class Trial:
             return DONE_IDLE_S
         # After an outage, a producer may still be retrying what its consumer has committed.
         return self.idle_limit_s if seen.uncommitted or self.testbed.has_outage else DONE_IDLE_S
-
-
-def _pause(cancel: threading.Event) -> None:
-    if cancel.wait(ROUND_S):
-        raise Interrupted

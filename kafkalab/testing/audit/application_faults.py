@@ -10,11 +10,6 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
-from kafkalab.client.client import KafkaClient
-from kafkalab.client.coordinators import ask_coordinator
-from kafkalab.client.group_descriptions import describe_by, list_groups
-from kafkalab.client.groups import remove_members
-from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.running_clock import running_s
 from kafkalab.lab.errors import RuleRejected
 from kafkalab.lab.nodes.rule_control import held_in
@@ -23,17 +18,19 @@ from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.finite_feed import ExtraRecord, Stage, numbered_record
 from kafkalab.testing.audit.progress import COMMIT_APIS, WORK_OF, Work, is_commit
 from kafkalab.testing.audit.runs import Run
-from kafkalab.testing.audit.testbed import NotApplicable, Script, Testbed, describe_request, wait_until
+from kafkalab.testing.audit.steps import (
+    AUTO_COMMIT_WAIT_S,
+    DISCONNECT_WAIT_S,
+    UNTIL_REMOVED_MS,
+    WRITE_WAIT_S,
+    Script,
+    expire_sessions,
+    kill_application,
+    wait_until,
+)
+from kafkalab.testing.audit.testbed import NotApplicable, Testbed, describe_request
 
-AUTO_COMMIT_WAIT_S: Final = 7.0
-"""How long to hold the application's Produce requests while waiting for an auto-commit. Most client libraries auto-commit every 5
-seconds.
-"""
-WRITE_WAIT_S: Final = 2.0
 ACKNOWLEDGMENT_WAIT_S: Final = 0.5
-DISCONNECT_WAIT_S: Final = 10.0
-UNTIL_REMOVED_MS: Final = 3_600_000
-LEAVE_EPOCH: Final = -1
 _SHARED_INSTANCE_ID: Final = ("FENCED_INSTANCE_ID", "UNRELEASED_INSTANCE_ID")
 MALFORMED_VALUE: Final = b'{"malformed\xff'
 """This value is not valid UTF-8, JSON or Protobuf, and has no Schema Registry header."""
@@ -60,8 +57,7 @@ def _crash_at_commit(testbed: Testbed, baseline: Run, *, is_applied: bool) -> Sc
     host = testbed.host
     api = next(api for api in COMMIT_APIS if api in baseline.commit_apis)
     # Ignore commits made before the first input record, because a crash at that point cannot lose or duplicate anything.
-    while not testbed.is_consuming:
-        yield
+    yield from wait_until(lambda: testbed.is_consuming)
     if is_applied and api != "ShareFetch":
         host.add_rule(api, delay_ms=UNTIL_REMOVED_MS, after_work=True)
     else:
@@ -132,8 +128,7 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
     def has_committed() -> bool:
         return any(is_commit(row) and row.is_finished and not row.error_code for row in testbed.rows)
 
-    while not testbed.is_consuming:
-        yield
+    yield from wait_until(lambda: testbed.is_consuming)
     testbed.host.add_rule("Produce", hold=True)
     while (write := testbed.row_matched_by_rule()) is None:
         yield
@@ -146,39 +141,12 @@ def _crash_during_write(testbed: Testbed, baseline: Run) -> Script:
     yield from _restart(testbed, f"The application was killed while {describe_request(write)} was in flight, and restarted.")
 
 
-def kill_application(testbed: Testbed) -> Script:
-    """Kill the application, discard its held requests, and remove the rules."""
-    host = testbed.host
-    testbed.instances.kill()
-    # Keep the fault rule until the brokers notice the disconnect and discard the held requests. Removing the rule earlier would let the
-    # brokers process those requests.
-    host.flush_telemetry()
-    yield from wait_until(lambda: not held_in(host.hub.levels()), DISCONNECT_WAIT_S)
-    host.clear_rules()
-
-
 def _restart(testbed: Testbed, description: str) -> Script:
     expire_sessions(testbed.client)
     testbed.trigger(description)
     testbed.has_restarted_application = True
     testbed.instances.start()
     yield from wait_until(lambda: testbed.progress.resumed_ms, testbed.time_limit_s)
-
-
-def expire_sessions(client: KafkaClient) -> None:
-    """Remove the killed application's consumers from their groups now, instead of waiting for their sessions to time out."""
-    for group in list_groups(client):
-        name = group.group_id
-        if group.type == "Share":
-            for member in describe_by(client, ApiKey.SHARE_GROUP_DESCRIBE, name).members:
-                ask_coordinator(
-                    client,
-                    name,
-                    ApiKey.SHARE_GROUP_HEARTBEAT,
-                    {"group_id": name, "member_id": member.member_id, "member_epoch": LEAVE_EPOCH},
-                )
-        elif group.type != "Streams":
-            remove_members(client, name, None)
 
 
 def _needs_commit(baseline: Run) -> str:
@@ -231,8 +199,7 @@ def _needs_group_service(baseline: Run) -> str:
 
 
 def _add_record(extra: ExtraRecord, description: str, testbed: Testbed, baseline: Run) -> Script:
-    while not testbed.is_consuming:
-        yield
+    yield from wait_until(lambda: testbed.is_consuming)
     testbed.feed.release(Stage.BEFORE_FAULT)
     testbed.feed.insert(extra)
     testbed.trigger(description)

@@ -14,7 +14,8 @@ from kafkalab.host.cluster import ClusterHost
 from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, ApplicationFault
 from kafkalab.testing.audit.outages import OUTAGE_FEED_INTERVAL_S, Steps, kill_and_restart, restart_all
 from kafkalab.testing.audit.rejected_write import REJECTED_WRITE
-from kafkalab.testing.audit.testbed import Script, Testbed, describe_request
+from kafkalab.testing.audit.steps import Script
+from kafkalab.testing.audit.testbed import Testbed, describe_request
 from kafkalab.testing.audit.unreplicated_write import UNREPLICATED_WRITE, UNREPLICATED_WRITE_BY_DEFAULT
 
 

@@ -23,6 +23,15 @@ class Interrupted(Exception):
     """Raised when a signal interrupts the audit."""
 
 
+def pause(interrupted: threading.Event, duration_s: float = POLL_S) -> None:
+    """Wait between two looks at a process.
+
+    :raises Interrupted: as soon as the event is set.
+    """
+    if interrupted.wait(duration_s):
+        raise Interrupted
+
+
 class ShellResult(NamedTuple):
     """The result of a shell command. The status is None if the command timed out."""
 
@@ -97,8 +106,7 @@ def run_shell(
         exit_status = waiter.submit(program.wait)
         try:
             while not exit_status.done() and running_s() < deadline:
-                if interrupted.wait(POLL_S):
-                    raise Interrupted
+                pause(interrupted)
             status = exit_status.result() if exit_status.done() else None
         finally:
             program.stop(CLOSE_GRACE_S)

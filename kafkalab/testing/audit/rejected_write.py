@@ -6,10 +6,11 @@ from typing import Final
 from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.testing.audit.application_faults import ApplicationFault, expire_sessions
+from kafkalab.testing.audit.application_faults import ApplicationFault
 from kafkalab.testing.audit.progress import Work, work_done_by
 from kafkalab.testing.audit.runs import Run
-from kafkalab.testing.audit.testbed import NotApplicable, Script, Testbed
+from kafkalab.testing.audit.steps import Script, expire_sessions, wait_until
+from kafkalab.testing.audit.testbed import NotApplicable, Testbed
 
 ERROR: Final = "NOT_ENOUGH_REPLICAS"
 """A retriable error, so that an application may leave the retries to its client library."""
@@ -21,8 +22,7 @@ _Content = tuple[str, bytes | None, bytes | None]
 
 
 def _reject_writes(testbed: Testbed, baseline: Run) -> Script:
-    while not testbed.is_consuming:
-        yield
+    yield from wait_until(lambda: testbed.is_consuming)
     # Leave other topics writable, so that the application can use a dead-letter topic.
     for topic in sorted((baseline.records and baseline.records.outputs) or baseline.written_topics):
         testbed.host.add_rule("Produce", topic=topic, error=ERROR)

@@ -4,12 +4,14 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Final
 
+from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.client.client import KafkaClient
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
-from kafkalab.engine.telemetry.running_clock import running_ms, running_s
+from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.admin import CLIENT_ID
 from kafkalab.testing.audit.feed import Feed
@@ -19,11 +21,6 @@ from kafkalab.testing.audit.output_order import OutputOrder
 from kafkalab.testing.audit.progress import Progress, subjects_of
 
 CLIENT_TIMEOUT_S: Final = 60.0
-
-Script = Iterator[None]
-"""A generator that injects a fault, and yields whenever it has to wait. The code before the first yield runs before the application
-starts.
-"""
 
 
 class NotApplicable(Exception):
@@ -41,6 +38,7 @@ class Testbed:
     order: OutputOrder
     time_limit_s: float
     progress: Progress = field(default_factory=Progress)
+    history: RequestHistory = field(default_factory=partial(RequestHistory, keeps_rows=False))
     rows: Sequence[Row] = ()
     """The captured requests that have completed since the test case's generator last yielded, followed by the requests that are still in
     progress.
@@ -63,6 +61,12 @@ class Testbed:
     """Called with the status when the application exits by itself. The run continues if the callback restarts the application."""
     description: str = ""
     """A description of the injected fault. Empty until the fault has been triggered."""
+
+    def read_requests(self, *, sync: bool) -> Sequence[Row]:
+        """Update :attr:`rows`, and return the requests that have completed since the last call."""
+        finished = self.history.update(self.host.read_requests(self.history.cursor, sync=sync)).finished
+        self.rows = (*finished, *self.history.unfinished)
+        return finished
 
     def row_matched_by_rule(self) -> Row | None:
         """Return a captured request that was matched by a fault injection rule, or None if there is no such request."""
@@ -93,13 +97,6 @@ def open_testbed(
     """Prepare the feed. Afterwards, stop it and the instances."""
     with closing(FiniteFeed(host, feeds)) as feed, closing(instances):
         yield Testbed(host=host, client=client, instances=instances, feed=feed, order=OutputOrder(feed), time_limit_s=time_limit_s)
-
-
-def wait_until(condition: Callable[[], object], timeout_s: float) -> Script:
-    """Yield until the condition is true or the timeout has expired."""
-    deadline = running_s() + timeout_s
-    while not condition() and running_s() < deadline:
-        yield
 
 
 def describe_request(row: Row) -> str:

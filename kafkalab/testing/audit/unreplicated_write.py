@@ -13,11 +13,12 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.lab.snapshot import PartitionSnapshot
-from kafkalab.testing.audit.application_faults import AUTO_COMMIT_WAIT_S, UNTIL_REMOVED_MS, ApplicationFault
+from kafkalab.testing.audit.application_faults import ApplicationFault
 from kafkalab.testing.audit.outages import OUTAGE_FEED_INTERVAL_S, kill_and_restart
 from kafkalab.testing.audit.progress import awaits_replicas, is_commit
 from kafkalab.testing.audit.runs import Run
-from kafkalab.testing.audit.testbed import NotApplicable, Script, Testbed, describe_request, wait_until
+from kafkalab.testing.audit.steps import AUTO_COMMIT_WAIT_S, UNTIL_REMOVED_MS, Script, wait_until
+from kafkalab.testing.audit.testbed import NotApplicable, Testbed, describe_request
 
 READ_RESPONSE_S: Final = 1.0
 """How long the client gets to read the acknowledgment. The kill resets its connection, which can discard an unread response."""
@@ -34,8 +35,7 @@ class _Write(NamedTuple):
 
 def _lose_write(testbed: Testbed, baseline: Run) -> Script:
     host = testbed.host
-    while not testbed.is_consuming:
-        yield
+    yield from wait_until(lambda: testbed.is_consuming)
     topics = _unsafe_topics(baseline) or _output_topics(baseline)
     leader_id = yield from accept_unreplicated_write(testbed, topics, awaits_commit=bool(baseline.commit_apis))
     outage = kill_and_restart(host, leader_id)

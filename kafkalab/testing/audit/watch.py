@@ -7,7 +7,6 @@ import threading
 from collections.abc import Collection
 from typing import Final
 
-from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.testing.audit.application_faults import ApplicationFault
 from kafkalab.testing.audit.comparison import RunRecords
@@ -15,12 +14,13 @@ from kafkalab.testing.audit.counts import counts_of
 from kafkalab.testing.audit.explanations import without_topic_hints
 from kafkalab.testing.audit.faults import Fault
 from kafkalab.testing.audit.finite_feed import Stage
-from kafkalab.testing.audit.instances import POLL_S, Interrupted
+from kafkalab.testing.audit.instances import Interrupted, pause
 from kafkalab.testing.audit.plans import AuditSetup, TrialPlan
 from kafkalab.testing.audit.progress import WORK_OF, Work
 from kafkalab.testing.audit.runs import Run, Strike
 from kafkalab.testing.audit.stalls import describe_stall
-from kafkalab.testing.audit.testbed import NotApplicable, Script, Testbed
+from kafkalab.testing.audit.steps import Script
+from kafkalab.testing.audit.testbed import NotApplicable, Testbed
 from kafkalab.testing.audit.tracker import RecordTracker
 
 SETTLE_MS: Final = 2_000
@@ -43,7 +43,6 @@ class Watch:
         self._tracks_records = setup.checks_records if plan is None else plan.reference is not None
         endless_topics = plan.baseline.records.endless_topics if plan and plan.baseline.records else ()
         self._tracker = RecordTracker(testbed.client, testbed.feed, self._output_topics(), endless_topics, setup.matchers)
-        self._history = RequestHistory(keeps_rows=False)
         self._script = self._inject()
         self._watch_ms, self._limit_ms = setup.watch_s * 1000, setup.time_limit_s * 1000
         self._cluster_started_ms = cluster_started_ms
@@ -59,7 +58,7 @@ class Watch:
         instances.start()
         self._started_ms = running_ms()
         while True:
-            self._pause()
+            pause(self._interrupted)
             has_exited = instances.poll() is not None
             try:
                 self._advance(sync=has_exited or self._testbed.needs_current_rows)
@@ -72,10 +71,6 @@ class Watch:
                 return self._result(status)
             if self._is_finished():
                 return self._result(None)
-
-    def _pause(self) -> None:
-        if self._interrupted.wait(POLL_S):
-            raise Interrupted
 
     def _output_topics(self) -> Collection[str] | None:
         if self._fault is not None and self._reference is not None:
@@ -94,14 +89,13 @@ class Watch:
         next(self._script, None)
         if self._setup.preloads_feed:
             self._feed.release(Stage.AFTER_FAULT, interval_s=0)
-        self._pause()
+        pause(self._interrupted)
         while self._feed.is_writing:
-            self._pause()
+            pause(self._interrupted)
 
     def _advance(self, *, sync: bool) -> None:
-        testbed, history = self._testbed, self._history
-        finished = history.update(testbed.host.read_requests(history.cursor, sync=sync)).finished
-        testbed.rows = (*finished, *history.unfinished)
+        testbed = self._testbed
+        finished = testbed.read_requests(sync=sync)
         for row in finished:
             self._tracker.take(row)
             testbed.order.take(row)
@@ -122,7 +116,7 @@ class Watch:
         written too early.
         """
         fetches = self._tracker.fetches
-        for row in self._history.unfinished:
+        for row in self._testbed.history.unfinished:
             fetches.take(row)
         if all(fetches.positioned.issuperset(partitions) for partitions in self._feed.partitions.values()):
             return True
@@ -265,9 +259,9 @@ class Watch:
         # If the fault stopped a broker, that broker must be running again before its partitions can be read.
         if self._testbed.has_outage:
             for _ in self._script:
-                self._pause()
+                pause(self._interrupted)
         while self._feed.is_writing:
-            self._pause()
+            pause(self._interrupted)
         if status is not None:
             self._await_last_writes()
         self._tracker.refresh()
