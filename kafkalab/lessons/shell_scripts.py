@@ -1,7 +1,7 @@
 """Translates the commands of a lesson, which are written for a POSIX shell, into PowerShell.
 
 A line is a comment, a call of a program, or fixed text that goes to a program or a file. The text comes from ``echo``, ``printf`` or
-``seq``, or from a ``for`` loop that repeats one of them. ``shlex`` cannot read such a line, because it does not tell ``|`` from ``"|"``.
+``seq``, or from a ``for`` loop that repeats one of them.
 """
 
 import re
@@ -11,6 +11,7 @@ from enum import Enum
 from typing import Final
 
 from kafkalab.client import powershell
+from kafkalab.engine.common.shell_tokens import POSIX, tokenize
 
 UNTRANSLATED: Final = "# These commands need a POSIX shell, such as Git Bash."
 UTF8_PIPES: Final = "$OutputEncoding = [Text.UTF8Encoding]::new($false)"
@@ -18,7 +19,7 @@ UTF8_PIPES: Final = "$OutputEncoding = [Text.UTF8Encoding]::new($false)"
 _PIECE: Final = re.compile(
     r"""'(?P<single>[^']*)'|"(?P<double>(?:[^"\\$`]|\\.)*)"|\\(?P<escaped>[^\n])|(?P<bare>[\w@%+=:,./[\]-])""", re.DOTALL
 )
-_GAP: Final = re.compile(r"(?:[ \t]|\\\n)*")
+"""The parts of a word that stand for fixed text."""
 _PRINTF_ESCAPES: Final = {"\\n": "\n", "\\t": "\t", "\\\\": "\\", "%%": "%"}
 _PROGRAM: Final = re.compile(r"(?:[\w./]*/)?(?:kafka|connect|zookeeper)-[a-z2-]+(?:\.sh)?|kafkalab|kcat|docker|java|python")
 """Other names may be missing on Windows, or mean something else in PowerShell, as ``curl`` and ``sort`` do."""
@@ -54,39 +55,37 @@ def _lines(script: str) -> Iterator[tuple[list[_Token], str]]:
     """Yield the tokens and the comment of each line."""
     tokens: list[_Token] = []
     comment = ""
-    rest = script + "\n"
-    while rest := _GAP.sub("", rest, count=1):
-        if rest[0] == "\n":
+    script += "\n"
+    for token in tokenize(script, POSIX):
+        if token.text == "\n":
             yield tokens, comment
             tokens = []
             comment = ""
-            rest = rest[1:]
-        elif rest[0] == "#":
-            comment = rest.partition("\n")[0]
-            rest = rest.removeprefix(comment)
-        elif rest[0] in "|>;":
-            tokens.append(_Operator(rest[0]))
-            rest = rest[1:]
+        elif token.kind == "comment":
+            comment = token.text
+        elif token.text in _Operator:
+            tokens.append(_Operator(token.text))
+        elif token.kind == "word" and not script.startswith(">", token.end):
+            tokens.append(_fixed_text(token.text))
         else:
-            word, rest = _split_word(rest)
-            tokens.append(word)
+            raise _UntranslatableError
     if tokens:
         raise _UntranslatableError
 
 
-def _split_word(text: str) -> tuple[str, str]:
-    """Return the first word without its quotes, and the remaining text."""
-    word = ""
+def _fixed_text(word: str) -> str:
+    """Return a word without its quotes."""
+    text = ""
     end = 0
-    while piece := _PIECE.match(text, end):
+    while piece := _PIECE.match(word, end):
         if piece["double"] is None:
-            word += piece["single"] or piece["escaped"] or piece["bare"] or ""
+            text += piece["single"] or piece["escaped"] or piece["bare"] or ""
         else:
-            word += re.sub(r'\\(?:\n|([$`"\\]))', r"\1", piece["double"])
+            text += re.sub(r'\\(?:\n|([$`"\\]))', r"\1", piece["double"])
         end = piece.end()
-    if not end or text[end] not in " \t\n|;\\":
+    if end < len(word):
         raise _UntranslatableError
-    return word, text[end:]
+    return text
 
 
 def _statement(tokens: Sequence[_Token]) -> str:

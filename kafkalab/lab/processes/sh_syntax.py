@@ -1,34 +1,19 @@
-"""Parses the part of the syntax of ``sh`` that can be translated for Windows, and expands its variables.
-
-The line may also have Windows paths, so a backslash before an ordinary character stays, and so does a semicolon inside a word.
-"""
+"""Parses the part of the syntax of ``sh`` that can be translated for Windows, and expands its variables."""
 
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.engine.common.shell_tokens import ON_WINDOWS, SUBSTITUTION_START, VARIABLE, Token, tokenize
 from kafkalab.engine.common.texts import translatable
 
 NESTING_MAX: Final = 20
-_NAME: Final = r"[A-Za-z_][A-Za-z_0-9]*"
-_VARIABLE: Final = rf"\$(?P<name>{_NAME})|\$\{{(?P<braced>{_NAME})(?:(?P<sign>:?-)(?P<default>(?:\$\{{{_NAME}\}}|[^{{}}])*+))?\}}"
-_SUBSTITUTION: Final = r"`|\$[({@*#?$!0-9-]"
-_ESCAPE: Final = r"""\\["'$`&|<>()\#\\]"""
-_QUOTED: Final = r""" '(?P<single>[^']*)' | "(?P<double>(?:\\.|[^"\\])*+)" """
-_TOKEN: Final = re.compile(
-    rf"""
-    (?P<comment> \#.* )
-  | (?P<redirection> [0-9]? (?: [<>]&[0-9] | >> | > | <(?!<) ) )
-  | (?P<operator> && | \|\| | [|()] | ;(?=\s|$) )
-  | (?P<word> (?: {_ESCAPE} | {_QUOTED} | {_VARIABLE} | (?!{_SUBSTITUTION}|\\\s|;(?:\s|$)) [^\s&|<>()"'] )++ )
-  | (?P<other> << | \$. | \S )
-    """,
-    re.VERBOSE,
+_UNQUOTED_PART: Final = re.compile(
+    rf"^\\\\ | (?P<escape>{ON_WINDOWS.escape}) | {ON_WINDOWS.quoted} | {VARIABLE} | (?P<other>{SUBSTITUTION_START}) | .", re.VERBOSE
 )
-_UNQUOTED_PART: Final = re.compile(rf"^\\\\ | (?P<escape>{_ESCAPE}) | {_QUOTED} | {_VARIABLE} | (?P<other>{_SUBSTITUTION}) | .", re.VERBOSE)
 _DOUBLE_QUOTED_PART: Final = re.compile(
-    rf"""^\\\\(?=\w) | (?P<escape>\\["$`\\]) | {_VARIABLE} | (?P<other>{_SUBSTITUTION}) | .""", re.VERBOSE
+    rf"""^\\\\(?=\w) | (?P<escape>\\["$`\\]) | {VARIABLE} | (?P<other>{SUBSTITUTION_START}) | .""", re.VERBOSE
 )
 """In both patterns, two backslashes at the start are those of a network path."""
 _HOME: Final = re.compile(r"~(?=/|$)")
@@ -74,31 +59,31 @@ def parse_line(line: str) -> list[Command]:
 
     :raises UntranslatableError: if the line is incomplete, or uses other syntax.
     """
-    return _parse_list(_TOKEN.finditer(line), 0)
+    return _parse_list(tokenize(line, ON_WINDOWS), 0)
 
 
-def _parse_list(tokens: Iterator[re.Match[str]], depth: int) -> list[Command]:
+def _parse_list(tokens: Iterator[Token], depth: int) -> list[Command]:
     commands = [Command()]
     is_closed = False
     for token in tokens:
         command = commands[-1]
         is_empty = not (command.words or command.group)
-        if token["comment"]:
+        if token.kind == "comment":
             break
-        if token["word"] and not command.group:
-            command.words.append(token[0])
-        elif token["redirection"]:
-            command.redirections.append(_redirection(token[0], tokens))
-        elif token[0] == "(" and is_empty and depth < NESTING_MAX:
+        if token.kind == "word" and not command.group:
+            command.words.append(token.text)
+        elif token.kind == "redirection":
+            command.redirections.append(_redirection(token.text, tokens))
+        elif token.text == "(" and is_empty and depth < NESTING_MAX:
             command.group = _parse_list(tokens, depth + 1)
-        elif token[0] == ")" and depth:
+        elif token.text == ")" and depth:
             is_closed = True
             break
-        elif token["operator"] in ("&&", "||", "|", ";") and not is_empty:
-            commands.append(Command(token[0]))
+        elif token.kind == "operator" and token.text in ("&&", "||", "|", ";") and not is_empty:
+            commands.append(Command(token.text))
         else:
             # A word may be a secret.
-            raise UntranslatableError(")" if token["word"] else token[0])
+            raise UntranslatableError(")" if token.kind == "word" else token.text)
     if depth and not is_closed:
         raise UntranslatableError("(")
     last = commands[-1]
@@ -109,13 +94,13 @@ def _parse_list(tokens: Iterator[re.Match[str]], depth: int) -> list[Command]:
     return commands
 
 
-def _redirection(operator: str, tokens: Iterator[re.Match[str]]) -> Redirection:
+def _redirection(operator: str, tokens: Iterator[Token]) -> Redirection:
     if "&" in operator:
         return Redirection(operator)
     target = next(tokens, None)
-    if target is None or not target["word"]:
+    if target is None or target.kind != "word":
         raise UntranslatableError(operator)
-    return Redirection(operator, target[0])
+    return Redirection(operator, target.text)
 
 
 def expand(word: str, values: Mapping[str, str]) -> list[Piece]:

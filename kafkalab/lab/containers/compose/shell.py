@@ -12,8 +12,9 @@ from dataclasses import dataclass, field
 from itertools import pairwise, zip_longest
 from typing import Final
 
+from kafkalab.engine.common.shell_tokens import ANSI_QUOTED, DOUBLE_QUOTED, EXPANSION, POSIX_IN_YAML, words_in
 from kafkalab.lab.containers.compose.mounts import UNKNOWN, ContainerFiles, Unreadable
-from kafkalab.lab.containers.compose.shell_syntax import ANSI_QUOTED, DOUBLE_QUOTED, EXPANSION, WORD, Statement, parse_script
+from kafkalab.lab.containers.compose.shell_syntax import Statement, parse_script
 
 DEPTH_MAX: Final = 30
 WORK_MAX: Final = 4 << 20
@@ -176,7 +177,7 @@ class _Shell:
 
     def _assign(self, name: str, plus: str, word: str, *, is_conditional: bool) -> None:
         old, is_array = self._variables.get(name, []), word.startswith("(")
-        new = self._fields(WORD.findall(word[1:-1])) if is_array else [self._string(word)]
+        new = self._fields(words_in(word[1:-1], POSIX_IN_YAML)) if is_array else [self._string(word)]
         if plus:
             new = [*old, *new] if is_array else ["".join([*old, *new])]
         self._spend(" ".join(new))

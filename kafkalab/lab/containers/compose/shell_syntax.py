@@ -4,20 +4,8 @@ import re
 from dataclasses import dataclass, field
 from typing import Final
 
-_PARENTHESES: Final = r"\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*+\)"
-EXPANSION: Final = rf"\${_PARENTHESES}|`[^`]*`|\$\{{(?:[^{{}}]|\{{[^{{}}]*\}})*+\}}|\$(?:[A-Za-z_][A-Za-z0-9_]*|[0-9@*#?!$])"
-DOUBLE_QUOTED: Final = rf'"(?:\\.|{EXPANSION}|[^"])*+"?'
-ANSI_QUOTED: Final = r"\$'(?:\\.|[^'\\])*+'"
-_ESCAPED_SPACE: Final = r"(?<=\S)\\[ ](?!\s|--)"
-WORD: Final = re.compile(
-    rf"""(?:{ANSI_QUOTED}|'[^']*'?|{DOUBLE_QUOTED}|{EXPANSION}|={_PARENTHESES}|\\\S|{_ESCAPED_SPACE}|[^\s;&|<>()\\])++""", re.DOTALL
-)
-# YAML folds the line break after a backslash into a space, and an option never starts a command. Both are treated as continuations.
-_TOKEN: Final = re.compile(
-    rf"""(?P<gap>[^\S\n]+|\\\s|\n\s{{0,200}}(?=--\w)|\#[^\n]*)|(?P<function>\(\s?\))|(?P<redirect>[0-9&]?(?:<<<|<<-?|>>|[<>]&?))
-    |(?P<word>{WORD.pattern})|.""",
-    re.DOTALL | re.VERBOSE,
-)
+from kafkalab.engine.common.shell_tokens import POSIX_IN_YAML, next_token
+
 _OPENERS: Final = ("for", "while", "until", "if", "case", "{")
 _CLOSERS: Final = ("done", "fi", "esac", "}")
 _PREFIXES: Final = ("while", "until", "if", "{", "do", "then", "elif", "else", "!", *_CLOSERS)
@@ -40,26 +28,32 @@ class Statement:
 
 def parse_script(text: str) -> list[Statement]:
     """Parse a script. Invalid syntax is not an error: the statements are recognized as far as possible."""
-    statements, position, operator = [Statement()], 0, ""
+    statements = [Statement()]
+    position = 0
+    redirection = ""
     awaiting_document: list[Statement] = []
-    while token := _TOKEN.match(text, position):
-        position, current = token.end(), statements[-1]
-        if token["redirect"]:
-            operator = token[0].rstrip("-")
-        elif token["word"] and operator:
-            current.redirections[operator] = token[0]
-            awaiting_document += [current] if operator == "<<" else []
-            operator = ""
-        elif token[0] == "{" and current.words[:1] == ["function"]:
+    while token := next_token(text, position, POSIX_IN_YAML):
+        position = token.end
+        current = statements[-1]
+        if token.kind == "redirection":
+            redirection = token.text.rstrip("-")
+        elif token.kind == "word" and redirection:
+            current.redirections[redirection] = token.text
+            if redirection == "<<":
+                awaiting_document.append(current)
+            redirection = ""
+        elif token.text == "{" and current.words[:1] == ["function"]:
             statements[-1:] = [Statement(current.words[1:], defines_function=True), Statement(["{"]), Statement()]
-        elif token["word"]:
-            current.words.append(token[0])
-            statements += [Statement()] if len(current.words) == 1 and token[0] in _PREFIXES else []
-        elif not token["gap"]:
-            if token["function"]:
-                current.words, current.defines_function = current.words[-1:], True
+        elif token.kind == "word":
+            current.words.append(token.text)
+            if len(current.words) == 1 and token.text in _PREFIXES:
+                statements.append(Statement())
+        elif token.kind != "comment":
+            if token.text.startswith("(") and token.text.endswith(")"):
+                current.words = current.words[-1:]
+                current.defines_function = True
             statements.append(Statement())
-            while token[0] == "\n" and awaiting_document:
+            while token.text == "\n" and awaiting_document:
                 position = _read_document(awaiting_document.pop(0), text, position)
     return _with_block_ends([statement for statement in statements if statement.words])
 
