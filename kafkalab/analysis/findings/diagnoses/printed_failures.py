@@ -5,6 +5,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.printed import Discard, Mentions
 from kafkalab.analysis.applications.state import Instance, Verdict
+from kafkalab.analysis.blocking_records import is_still_ahead
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
@@ -45,17 +46,19 @@ class RepeatedException(OutcomeDiagnosis):
         if not application.is_alive and not application.latest.was_stopped:
             return True
         is_reading = any(each.is_alive and "fetched" in each.milestones for each in application.instances)
-        return not is_reading and self._is_still_ahead(finding)
+        return not is_reading and self._awaits_record(finding)
 
-    def _is_still_ahead(self, finding: Finding) -> bool:
-        """Whether a finding's record exists, and its group has not committed past it."""
+    def _awaits_record(self, finding: Finding) -> bool:
+        """Whether a finding's group and topic exist, and the group has yet to get past the record."""
         if finding.group not in self.cluster.groups or finding.topic not in self.cluster.topics:
             return False
         replica = self.cluster.leader_replica(finding.topic, finding.partition)
-        if replica is not None and replica.log_start_offset > finding.offset:
-            return False
         committed = self.cluster.view.get(GroupOffsetKey(finding.group, finding.topic, finding.partition))
-        return committed is None or committed.offset <= finding.offset
+        return is_still_ahead(
+            finding.offset,
+            log_start_offset=None if replica is None else replica.log_start_offset,
+            committed_offset=None if committed is None else committed.offset,
+        )
 
     def review(self) -> None:
         repeating = set()

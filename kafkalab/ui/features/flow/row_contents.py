@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.blocking_records import is_still_ahead
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.language import tr_message
@@ -77,7 +78,8 @@ def blockers_of(cluster: ClusterModel, topic: str) -> dict[int, Blocker]:
     for finding in sorted(named, key=lambda finding: finding.offset):
         group = cluster.groups.get(finding.group)
         place = None if group is None else group.partitions.get(TopicPartition(topic, finding.partition))
-        if finding.is_warning and not finding.is_over and place is not None and place.committed <= finding.offset:
+        is_ahead = place is not None and is_still_ahead(finding.offset, log_start_offset=None, committed_offset=place.committed)
+        if finding.is_warning and not finding.is_over and is_ahead:
             blockers.setdefault(finding.partition, Blocker(finding.offset, tr_message(finding.text)))
     return blockers
 

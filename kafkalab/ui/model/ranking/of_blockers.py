@@ -3,8 +3,10 @@
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.blocking_records import is_still_ahead
 from kafkalab.analysis.incidents import StoredBlocker, StoredText
 from kafkalab.analysis.ranking import Rank, blocks_next_start
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link
@@ -50,10 +52,12 @@ def is_passed(cluster: ClusterModel, blocker: StoredBlocker) -> bool:
     partition = cluster.partition(blocker.topic, blocker.partition)
     if partition is None:
         return False
-    if cluster.topics[blocker.topic].topic_id != blocker.topic_id or partition.log_start_offset > blocker.offset:
+    if cluster.topics[blocker.topic].topic_id != blocker.topic_id:
         return True
-    places = cluster.groups[blocker.group].partitions if blocker.group in cluster.groups else {}
-    return any(tp == (blocker.topic, blocker.partition) and place.committed > blocker.offset for tp, place in places.items())
+    group = cluster.groups.get(blocker.group)
+    place = None if group is None else group.partitions.get(TopicPartition(blocker.topic, blocker.partition))
+    committed_offset = None if place is None else place.committed
+    return not is_still_ahead(blocker.offset, log_start_offset=partition.log_start_offset, committed_offset=committed_offset)
 
 
 def blocker_entries(cluster: ClusterModel, earlier: Iterable[StoredBlocker]) -> Iterator[Entry]:
