@@ -3,26 +3,17 @@
 from collections.abc import Iterator
 from typing import Final
 
+from kafkalab.analysis.run_states import EXITED, RUNNING, STOPPED, exit_fact
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Facts
 from kafkalab.engine.telemetry.frameworks import is_changelog
-from kafkalab.engine.telemetry.runs import KILLED_STATUS, Run
 
 NONE_PRINTED: Final = translatable("none printed")
 NOT_READ: Final = translatable("output not read")
-_RUNNING: Final = translatable("running")
-_STOPPED: Final = translatable("stopped by the user")
 
 
 def observed_facts(summary: ApplicationSummary) -> Facts:
     return Facts(_process(summary), _kafka(summary), _lag(summary), _errors(summary))
-
-
-def run_fact(run: Run) -> str:
-    """Return the state of a command. It may not have connected, and so may have no summary."""
-    if run.is_running:
-        return _RUNNING
-    return _STOPPED if run.state == "stopped" else _exited(run.exit_status)
 
 
 def unconnected_fact(*, is_running: bool) -> str:
@@ -48,25 +39,17 @@ def _process(summary: ApplicationSummary) -> str:
         return translatable("suspended")
     if summary.is_running:
         is_seen = all(instance.known_by in ("process", "container") or instance.run_id for instance in instances)
-        text = _RUNNING if is_seen or summary.is_built_in else translatable("connected")
+        text = RUNNING if is_seen or summary.is_built_in else translatable("connected")
         return text if len(instances) == 1 else translatable("{count} instances {state}").format(count=len(instances), state=text)
     if summary.status not in ("exited", None):
         return translatable("running, but not connected")
     if any(instance.was_stopped for instance in instances):
-        return _STOPPED
+        return STOPPED
     for instance in instances:
         if instance.exit_status is not None:
-            return _exited(instance.exit_status)
+            return exit_fact(instance.exit_status)
     has_exited = summary.is_certain and all(instance.known_by == "process" for instance in instances)
-    return _exited(None) if has_exited or summary.is_built_in else translatable("disconnected")
-
-
-def _exited(status: int | None) -> str:
-    if status is None:
-        return translatable("exited")
-    if status == KILLED_STATUS:
-        return translatable("exited with {status} (SIGKILL)").format(status=status)
-    return translatable("exited with {status}").format(status=status)
+    return EXITED if has_exited or summary.is_built_in else translatable("disconnected")
 
 
 def _kafka(summary: ApplicationSummary) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.proof import place_of
+from kafkalab.analysis.run_states import EXITED_WITH
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.stepping import Step, StepFact
 
@@ -89,4 +90,4 @@ def _repeated(text: str, times: int) -> str:
 def _exit_text(fact: StepFact) -> str:
     if fact.exit_status is None:
         return translatable("was stopped")
-    return translatable("exited with {status}").format(status=fact.exit_status)
+    return EXITED_WITH.format(status=fact.exit_status)

@@ -7,10 +7,11 @@ from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QTextCursor
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QTextEdit, QWidget
 
+from kafkalab.analysis.run_states import exit_mark
 from kafkalab.lab.data_dir.output_search import FoundRow, Place, SavedOutput, search_output
 from kafkalab.ui.bridge.settings import KEEP_OUTPUT
-from kafkalab.ui.language import tr, trn
-from kafkalab.ui.model.listings.output import exit_words, gap_words
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.model.listings.output import gap_words
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_date
 from kafkalab.ui.theme.plain_text import visible
@@ -25,7 +26,7 @@ def _text_of(found: FoundRow) -> str:
         case "start":
             text = f"── {tr('started')} ──"
         case "exit":
-            text = f"── {exit_words(row.number or 0)} ──"
+            text = f"── {tr_message(exit_mark(row.number or 0))} ──"
         case "gap":
             text = f"── {gap_words(row.number or 0)} ──"
         case "exception":

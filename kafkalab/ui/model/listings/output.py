@@ -6,9 +6,10 @@ from heapq import merge
 from operator import attrgetter
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.analysis.run_states import state_mark
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException
-from kafkalab.engine.telemetry.runs import KILL_NOTICES, OUTPUT_LINES_MAX, OutputPrinted, RunStateChanged
-from kafkalab.ui.language import tr
+from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputPrinted, RunStateChanged
+from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.output import OutputEvent, RunOutput
@@ -78,22 +79,8 @@ def rows_of(event: OutputEvent) -> Iterator[OutputRow]:
                 yield OutputRow(line.at_ms, gap_words(line.omitted_bytes), "mark")
             yield OutputRow(line.at_ms, line.text, line.stream)
     elif isinstance(event, RunStateChanged) and event.state != "stopping":
-        yield OutputRow(event.at_ms, _state_words(event), "mark")
-
-
-def _state_words(event: RunStateChanged) -> str:
-    if event.state == "running":
-        return tr("started")
-    if event.kill_reason in KILL_NOTICES:
-        return tr(KILL_NOTICES[event.kill_reason]).format(program=event.name)
-    if event.state == "stopped":
-        return tr("stopped by the user")
-    return tr("exited") if event.exit_status is None else exit_words(event.exit_status)
+        yield OutputRow(event.at_ms, tr_message(state_mark(event)), "mark")
 
 
 def gap_words(size_bytes: int) -> str:
     return tr("{size} of output left out").format(size=format_bytes(size_bytes))
-
-
-def exit_words(status: int) -> str:
-    return tr("exited with status {status}").format(status=status)

@@ -2,7 +2,8 @@
 
 from typing import NamedTuple
 
-from kafkalab.analysis.applications.facts import NONE_PRINTED, NOT_READ, observed_facts, run_fact, unconnected_fact
+from kafkalab.analysis.applications.facts import NONE_PRINTED, NOT_READ, observed_facts, unconnected_fact
+from kafkalab.analysis.run_states import run_fact
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Facts
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.language import tr, tr_message
