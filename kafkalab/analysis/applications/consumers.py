@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from kafkalab.analysis.applications.faults import PROMPT_RECOVERY_MS, Faults
-from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, Clock, Pace, Standing
+from kafkalab.analysis.applications.pace import PATIENCE_FACTOR_MIN, Clock, LagSample, Pace
 from kafkalab.analysis.applications.roles import AWAY_AFTER_MS
 from kafkalab.analysis.applications.service_parts import service_parts
 from kafkalab.analysis.applications.state import WRITING_MS, Application, Consumer, Presence, Progress, Reading, TrackedClient
@@ -79,7 +79,7 @@ class ConsumerWatch:
         return rebalance_reason(consumer.group) if group.state in REBALANCING else ""
 
     def _observe(self, consumer: Consumer, now_ms: float, *, is_held: bool) -> None:
-        standings = []
+        lag_samples = []
         for reading, partitions in consumer.readings.items():
             is_commit = _follows_commits(consumer, reading, partitions)
             for progress in partitions:
@@ -88,9 +88,9 @@ class ConsumerWatch:
                     backlog = progress.lag.records if is_commit else progress.lag.unfetched or _held_records(reading, progress, now_ms)
                     clock = self._clock(consumer, reading, progress, now_ms, is_held=is_held) if backlog else Clock.RUNNING
                     end = progress.lag.end_offset if is_commit else None
-                    standings.append(Standing(reading.topic, progress.partition, offset, backlog, is_commit, clock, end=end))
+                    lag_samples.append(LagSample(reading.topic, progress.partition, offset, backlog, is_commit, clock, end=end))
         self._excuse_slow_fetches(consumer, now_ms)
-        consumer.pace.observe(standings, now_ms, interval_ms_min=self._interval_ms_min(consumer))
+        consumer.pace.observe(lag_samples, now_ms, interval_ms_min=self._interval_ms_min(consumer))
         for reading, progress in consumer.partitions:
             partition = consumer.pace.of(reading.topic, progress.partition)
             progress.wait = None if partition is None else partition.wait

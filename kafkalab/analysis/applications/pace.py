@@ -39,8 +39,8 @@ class Clock(Enum):
     """The consumer has been closed."""
 
 
-class Standing(NamedTuple):
-    """Where a consumer stands in one partition."""
+class LagSample(NamedTuple):
+    """A consumer's offset and backlog in one partition."""
 
     topic: str
     partition: int
@@ -229,16 +229,16 @@ class Pace:
         partitions = (partition for topic in self.topics.values() for partition in topic.partitions.values())
         return [partition.wait for partition in partitions if partition.wait is not None]
 
-    def observe(self, standings: Sequence[Standing], now_ms: float, *, interval_ms_min: float = 0.0) -> None:
+    def observe(self, lag_samples: Sequence[LagSample], now_ms: float, *, interval_ms_min: float = 0.0) -> None:
         """Compare all of the consumer's partitions with the last observation.
 
         :param interval_ms_min: the time between commits, if it is known from other evidence.
         """
         step_ms = min(max(0.0, now_ms - self._observed_ms), self._step_ms_max)
         self._observed_ms = now_ms
-        by_topic: defaultdict[str, list[Standing]] = defaultdict(list)
-        for standing in standings:
-            by_topic[standing.topic].append(standing)
+        by_topic: defaultdict[str, list[LagSample]] = defaultdict(list)
+        for lag_sample in lag_samples:
+            by_topic[lag_sample.topic].append(lag_sample)
         self.topics = {name: self._topic_pace(own, now_ms) for name, own in by_topic.items()}
         advances = {name: self._take_offsets(self.topics[name], own, max(interval_ms_min, step_ms)) for name, own in by_topic.items()}
         all_advances = [advance for own in advances.values() for advance in own]
@@ -246,56 +246,56 @@ class Pace:
             self._commit_sizes.append(records)
         busy_owners = {advance.owner for advance in all_advances if advance.is_busy}
         reached_ms = {advance.owner: advance.reached_ms for advance in sorted(all_advances, key=lambda advance: advance.reached_ms)}
-        is_full = sum(standing.backlog for standing in standings) >= max(self._commit_sizes, default=0)
+        is_full = sum(lag_sample.backlog for lag_sample in lag_samples) >= max(self._commit_sizes, default=0)
         for name, own in by_topic.items():
             topic = self.topics[name]
-            for standing in own:
-                partition = topic.partitions[standing.partition]
+            for lag_sample in own:
+                partition = topic.partitions[lag_sample.partition]
                 if partition.wait is not None and partition.advanced_ms != now_ms:
-                    _extend(partition.wait, standing.clock, step_ms, is_full=is_full)
+                    _extend(partition.wait, lag_sample.clock, step_ms, is_full=is_full)
                     # A consumer with one thread takes its partitions in turn, so a wait means nothing while it is busy with another.
-                    if standing.owner in busy_owners:
+                    if lag_sample.owner in busy_owners:
                         partition.wait.forgive()
                     elif all_advances:
                         partition.wait.passed_ms = partition.wait.neglected_ms
                     _grade(partition.wait, topic.rhythm, interval_ms_min)
-                    _note_passing(partition.wait, standing.clock, reached_ms.get(standing.owner, -math.inf), now_ms)
+                    _note_passing(partition.wait, lag_sample.clock, reached_ms.get(lag_sample.owner, -math.inf), now_ms)
             _learn(topic, advances[name], own, step_ms, now_ms)
             _grade_passing(topic, interval_ms_min, step_ms, now_ms)
 
-    def _topic_pace(self, standings: list[Standing], now_ms: float) -> TopicPace:
+    def _topic_pace(self, lag_samples: list[LagSample], now_ms: float) -> TopicPace:
         """Return a topic's pace. What was learned from fetches says nothing about commits, except how long the first one took."""
-        first = standings[0]
+        first = lag_samples[0]
         before = self.topics.get(first.topic)
         if before is not None and before.is_commit == first.is_commit:
             return before
         topic = TopicPace(first.is_commit)
-        has_committed = first.is_commit and any(standing.offset is not None for standing in standings)
+        has_committed = first.is_commit and any(lag_sample.offset is not None for lag_sample in lag_samples)
         if before is not None and before.first_records_ms is not None and has_committed:
             topic.rhythm.add(now_ms - before.first_records_ms, 0, 0, now_ms)
             self._commit_sizes.clear()
             self.advanced_ms = now_ms
         return topic
 
-    def _take_offsets(self, topic: TopicPace, standings: list[Standing], interval_ms_min: float) -> list[_Advance]:
+    def _take_offsets(self, topic: TopicPace, lag_samples: list[LagSample], interval_ms_min: float) -> list[_Advance]:
         """Start and end the waits of a topic's partitions."""
         now_ms = self._observed_ms
         busy_ms = max(LATE_MS_MIN, PATIENCE_FACTOR_MIN / 2 * max(topic.rhythm.interval_ms, interval_ms_min))
         before = topic.partitions
         topic.partitions = {}
         advances = []
-        for standing in standings:
-            partition = before.get(standing.partition) or PartitionPace(standing.offset)
-            topic.partitions[standing.partition] = partition
-            if standing.offset is not None and standing.offset != partition.offset:
-                advances.append(_advance(partition, standing.offset, standing.owner, busy_ms, now_ms))
+        for lag_sample in lag_samples:
+            partition = before.get(lag_sample.partition) or PartitionPace(lag_sample.offset)
+            topic.partitions[lag_sample.partition] = partition
+            if lag_sample.offset is not None and lag_sample.offset != partition.offset:
+                advances.append(_advance(partition, lag_sample.offset, lag_sample.owner, busy_ms, now_ms))
                 self.advanced_ms = now_ms
-                self.has_caught_up |= topic.is_commit and not standing.backlog
-            if standing.end is not None:
-                partition.arrivals.add(now_ms, standing.end)
-            if standing.backlog:
+                self.has_caught_up |= topic.is_commit and not lag_sample.backlog
+            if lag_sample.end is not None:
+                partition.arrivals.add(now_ms, lag_sample.end)
+            if lag_sample.backlog:
                 partition.wait = partition.wait or Wait(now_ms)
-                partition.backlog = partition.backlog or _Backlog(now_ms, standing.backlog)
+                partition.backlog = partition.backlog or _Backlog(now_ms, lag_sample.backlog)
             else:
                 partition.wait = None
                 partition.backlog = None
@@ -360,10 +360,10 @@ def _grade_passing(topic: TopicPace, interval_ms_min: float, step_ms: float, now
         wait.is_left_out = is_passed_over and now_ms - wait.since_ms >= patience_ms
 
 
-def _learn(topic: TopicPace, advances: list[_Advance], standings: list[Standing], step_ms: float, now_ms: float) -> None:
+def _learn(topic: TopicPace, advances: list[_Advance], lag_samples: list[LagSample], step_ms: float, now_ms: float) -> None:
     """Update a topic's rhythm and trend."""
     trend = topic.trend
-    backlog = sum(standing.backlog for standing in standings)
+    backlog = sum(lag_sample.backlog for lag_sample in lag_samples)
     if not advances:
         if not backlog:
             trend.restart()
@@ -380,6 +380,6 @@ def _learn(topic: TopicPace, advances: list[_Advance], standings: list[Standing]
     has_stopped_partition = any(partition.wait is not None and partition.wait.is_delayed for partition in topic.partitions.values())
     if trend.growth is None and (was_held or has_rewound or has_stopped_partition):
         trend.restart()
-    left = [standing.left or LagBounds(standing.backlog, standing.backlog) for standing in standings]
+    left = [lag_sample.left or LagBounds(lag_sample.backlog, lag_sample.backlog) for lag_sample in lag_samples]
     total = LagBounds(sum(lag.least for lag in left), sum(lag.most for lag in left))
     trend.add(records, total, now_ms, ends_outage=any(wait.held_ms and wait.is_delayed for wait in ended))

@@ -34,7 +34,7 @@ _APIS_LISTED_MAX = 16
 def inspect_group(model: ClusterModel, group: Group, now_ms: float) -> Inspection:
     """Build the inspector content for a consumer group and its members."""
     sign = group.sign
-    shown = Inspection(group.group_id, f"{sign.glyph} {group.standing}", sign.tone)
+    shown = Inspection(group.group_id, f"{sign.glyph} {group.state_text}", sign.tone)
     facts = shown.facts
     if group.is_orphaned:
         cause = tr("Its coordinator is unavailable. Members cannot join or commit until another broker takes over.")

@@ -239,7 +239,7 @@ class Judge:
         group = self.model.groups.get(GROUP_ID)
         if truth is None or group is None or self._may_be_stale():
             return
-        self.doubts.compare("the group's state", group.standing, truth.state)
+        self.doubts.compare("the group's state", group.state_text, truth.state)
         self.doubts.compare("the group's members", {member.member_id for member in group.members}, set(truth.assigned))
         for place, offset in truth.committed.items():
             entry = group.partitions.get(TopicPartition(*place))

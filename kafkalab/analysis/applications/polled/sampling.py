@@ -5,7 +5,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.consumers import REBALANCING, framework_commit_ms
 from kafkalab.analysis.applications.faults import RECOVERY_MS
-from kafkalab.analysis.applications.pace import Clock, Standing
+from kafkalab.analysis.applications.pace import Clock, LagSample
 from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, Unrest
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.trend import LagBounds
@@ -70,8 +70,8 @@ class Sampling:
             group.commit_ms_min = framework_commit_ms(level, (member.client_id for member in level.members))
         group.topics = {name: self._known_topic(name, sample) for name, sample in self._sample.topics.items()}
         starting = [name for name, topic in group.topics.items() if topic.is_uncommitted]
-        standings = [standing for name in group.topics for standing in self._take_topic(name)]
-        group.pace.observe(standings, self._now_ms, interval_ms_min=group.commit_ms_min)
+        lag_samples = [lag_sample for name in group.topics for lag_sample in self._take_topic(name)]
+        group.pace.observe(lag_samples, self._now_ms, interval_ms_min=group.commit_ms_min)
         for name, pace in group.pace.topics.items():
             topic = group.topics[name]
             for partition, place in topic.places.items():
@@ -98,7 +98,7 @@ class Sampling:
         self._group.pace.topics.pop(name, None)
         return PolledTopic(sample.topic_id)
 
-    def _take_topic(self, name: str) -> list[Standing]:
+    def _take_topic(self, name: str) -> list[LagSample]:
         topic = self._group.topics[name]
         samples = self._sample.topics[name].partitions
         before = topic.places
@@ -122,12 +122,12 @@ class Sampling:
         _follow_retention(topic, before, log_starts)
         topic.is_lag_known = all(number in topic.places for number, sample in samples.items() if sample.committed is not None)
         is_active = self._attend(name, {number for number, moved in moves.items() if moved > 0})
-        return [self._standing(place, samples[number], is_active=is_active) for number, place in topic.places.items()]
+        return [self._lag_sample(place, samples[number], is_active=is_active) for number, place in topic.places.items()]
 
     def _owner(self, topic: str, partition: int) -> str:
         return self._owners.get((topic, partition), "")
 
-    def _standing(self, place: Place, sample: PartitionSample, *, is_active: bool) -> Standing:
+    def _lag_sample(self, place: Place, sample: PartitionSample, *, is_active: bool) -> LagSample:
         if not is_active:
             clock = Clock.AWAY
         elif self._is_disturbed or self._is_rebalancing or sample.readable is None:
@@ -137,7 +137,7 @@ class Sampling:
         topic, partition, offset = place.position
         backlog = waiting_records(self._group, place)
         left = LagBounds(min(place.left_min, backlog), place.offsets)
-        return Standing(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left, end=place.end)
+        return LagSample(topic, partition, offset, backlog, clock=clock, owner=self._owner(topic, partition), left=left, end=place.end)
 
     def _place(self, topic: str, partition: int, sample: PartitionSample, old: Place | None) -> Place:
         readable = sample.readable

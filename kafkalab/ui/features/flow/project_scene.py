@@ -416,7 +416,7 @@ def _add_group(graph: ProjectGraph, cluster: ClusterModel, group: Group, topics:
     for name in sorted(read):
         graph.edges[NodeId("topic", name), key] = Traffic(lag=offset_lag_of(read[name]) or Lag(0))
     if read:
-        state = trn("{n} member", "{n} members", len(group.members)) if group.standing == "Stable" else group.sign.word
+        state = trn("{n} member", "{n} members", len(group.members)) if group.state_text == "Stable" else group.sign.word
         total = offset_lag_of(place for place in group.partitions.values() if place.topic in topics)
         lag_words = total.words if total is not None and total.records else ""
         detail = _join(_group_kind(cluster, group), lag_words, state)

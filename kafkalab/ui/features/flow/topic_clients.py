@@ -286,7 +286,7 @@ def _group(
                 committed=committed if committed >= 0 else None,
             )
         )
-    note = "" if group.standing == "Stable" else f"{group.sign.glyph} {group.sign.word}"
+    note = "" if group.state_text == "Stable" else f"{group.sign.glyph} {group.sign.word}"
     lag = _sampled_lag(group, positions.values())
     return ConsumerGroup(group.group_id, group.group_id, lag, note, group.sign.tone, one_per_client(members, SINGLE_CLIENT_IDS))
 

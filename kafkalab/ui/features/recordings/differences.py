@@ -87,7 +87,7 @@ def _topic_properties(topic: Topic) -> Facts:
 
 
 def _group_properties(cluster: ClusterModel, group: Group) -> Facts:
-    yield ComparedFact(group.group_id, tr("state"), group.link), group.standing
+    yield ComparedFact(group.group_id, tr("state"), group.link), group.state_text
     yield ComparedFact(group.group_id, tr("assignment"), group.link), group.epoch_words
     names = {member.member_id: _member_name(cluster, member) for member in group.members}
     for tp, place in sorted(group.partitions.items()):

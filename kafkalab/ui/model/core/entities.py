@@ -559,7 +559,7 @@ class Group:
         return NO_COORDINATOR if self.is_orphaned else GROUP_SIGNS.get(self.state, Sign("●", self.state.lower(), Tone.TEXT))
 
     @property
-    def standing(self) -> str:
+    def state_text(self) -> str:
         """Kafka's name for the group state, or a note that the group has no coordinator."""
         return tr("No coordinator") if self.is_orphaned else self.state
 

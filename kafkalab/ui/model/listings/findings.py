@@ -50,14 +50,14 @@ def _with_labels(labels: Mapping[str, str], text: str) -> str:
     return text
 
 
-def standing(cluster: ClusterModel) -> list[Finding]:
+def unresolved(cluster: ClusterModel) -> list[Finding]:
     """The unresolved findings, most urgent first."""
     return [finding for finding in cluster.findings if not finding.is_over]
 
 
 def of_application(cluster: ClusterModel, name: str) -> list[Finding]:
     """Return an application's unresolved findings, most urgent first. If the name is empty, return the cluster-wide findings."""
-    return [finding for finding in standing(cluster) if cluster.owner_of(finding) == name]
+    return [finding for finding in unresolved(cluster) if cluster.owner_of(finding) == name]
 
 
 def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:
@@ -66,7 +66,7 @@ def of_group(cluster: ClusterModel, group_id: str) -> Finding | None:
     For some problems, the application and client id are known but the group is not. Such a problem is attributed to this group only if the
     application does not use that client id outside the group.
     """
-    if not (findings := standing(cluster)):
+    if not (findings := unresolved(cluster)):
         return None
     members = {(cluster.application_of(member), member.client_id) for member in cluster.groups[group_id].members}
     for finding in findings:

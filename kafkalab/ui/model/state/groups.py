@@ -351,8 +351,8 @@ def offset_lag_words(places: Iterable[GroupPartition]) -> str:
 
 def group_words(group: Group) -> str:
     """The status line shown below a group's name."""
-    first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.sign.word
-    if group.is_share_type and group.standing == "Stable":
+    first = tr("{name} assignor").format(name=group.protocol) if group.state_text == "Stable" and group.protocol else group.sign.word
+    if group.is_share_type and group.state_text == "Stable":
         first = tr("share group")
     parts = (first, offset_lag_words(group.partitions.values()), group.lag_time_words if has_measured_lag(group) else "")
     return " · ".join(filter(None, parts))

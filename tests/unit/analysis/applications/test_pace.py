@@ -7,7 +7,7 @@ from itertools import product
 
 import pytest
 
-from kafkalab.analysis.applications.pace import Clock, Pace, Standing
+from kafkalab.analysis.applications.pace import Clock, LagSample, Pace
 
 STEP_S = 0.5
 
@@ -26,7 +26,7 @@ def judged(arrived, speed, *, timer_s=None, batch_max=math.inf, seconds=600):
     :param timer_s: the commit interval. If None, the consumer commits after each batch, and a batch is everything that has arrived.
     """
     pace, changes = Pace(0), [(0, "ok")]
-    pace.observe([Standing("orders", 0, 0, 0)], 0)
+    pace.observe([LagSample("orders", 0, 0, 0)], 0)
     processed = committed = batch_end = 0
     for step in range(1, int(seconds / STEP_S)):
         now_s = step * STEP_S
@@ -36,7 +36,7 @@ def judged(arrived, speed, *, timer_s=None, batch_max=math.inf, seconds=600):
         processed = min(processed + speed(now_s) * STEP_S, end if timer_s else batch_end)
         if (now_s % timer_s == 0) if timer_s else processed == batch_end:
             committed = int(processed)
-        pace.observe([Standing("orders", 0, committed, end - committed)], now_s * 1000)
+        pace.observe([LagSample("orders", 0, committed, end - committed)], now_s * 1000)
         status = status_of(pace)
         if status != changes[-1][1]:
             changes.append((now_s, status))
@@ -89,7 +89,7 @@ def test_a_burst_is_not_falling_behind():
 def test_the_lag_that_a_rewind_adds_is_not_falling_behind(offset, status):
     pace = Pace(0)
     for now_ms, position, end in [(0, 90, 90), (1_000, 100, 100), (6_000, 110, 150), (18_000, offset, 200)]:
-        pace.observe([Standing("orders", 0, position, end - position, is_commit=False)], now_ms)
+        pace.observe([LagSample("orders", 0, position, end - position, is_commit=False)], now_ms)
     assert status_of(pace) == status
 
 
@@ -124,7 +124,7 @@ def test_the_jitter_of_a_fast_consumer_is_no_growth(seed):
     pace = Pace(0)
     seen = set()
     for second in range(600):
-        pace.observe([Standing("orders", 0, 1_000 * second, chance.randrange(100, 900))], second * 1000)
+        pace.observe([LagSample("orders", 0, 1_000 * second, chance.randrange(100, 900))], second * 1000)
         seen.add(status_of(pace))
     assert seen == {"ok"}
 
@@ -132,8 +132,8 @@ def test_the_jitter_of_a_fast_consumer_is_no_growth(seed):
 def test_time_held_up_or_suspended_is_not_a_stall():
     pace = Pace(0)
     for now_ms in range(0, 100_000, 500):
-        pace.observe([Standing("orders", 0, 0, 10, clock=Clock.HELD)], now_ms)
-    pace.observe([Standing("orders", 0, 0, 10)], 3_600_000)
+        pace.observe([LagSample("orders", 0, 0, 10, clock=Clock.HELD)], now_ms)
+    pace.observe([LagSample("orders", 0, 0, 10)], 3_600_000)
     (wait,) = pace.waits()
     assert wait.is_delayed
     assert not wait.is_late
@@ -168,7 +168,7 @@ def judged_in_turns(seed, speed, *, timer_s, backlog=0, input_s=600, hang_s=math
             budget -= 1
         if now_s % timer_s == 0:
             committed = list(processed)
-        pace.observe([Standing("orders", at, committed[at], ends[at] - committed[at]) for at in range(3)], now_s * 1000)
+        pace.observe([LagSample("orders", at, committed[at], ends[at] - committed[at]) for at in range(3)], now_s * 1000)
         if status_of(pace) != seen[-1]:
             seen.append(status_of(pace))
     return seen[1:]
