@@ -15,7 +15,7 @@ from kafkalab.lab.query import query
 
 if TYPE_CHECKING:
     from kafkalab.lab.admin import AdminClient
-    from kafkalab.lab.java.supervisor import JavaSupervisor, JavaSurroundings
+    from kafkalab.lab.java.supervisor import JavaContext, JavaSupervisor
 
 JAVA_TIMEOUT_S: Final = 120.0
 """The default timeout for commands that manage Java processes.
@@ -35,7 +35,7 @@ class JavaCommands:
     _admin: AdminClient
     _java: JavaSupervisor | None = None
 
-    def _java_surroundings(self) -> JavaSurroundings:
+    def _java_context(self) -> JavaContext:
         raise NotImplementedError
 
     @command(
@@ -99,7 +99,7 @@ class JavaCommands:
         given, java = _given(config, program), self._get_java_supervisor()
         recipe = java.prepare(JavaKind.WORD_COUNT, given, kafka_home, download=download)
         with self._admin.task(translatable("Creating the WordCount demo topics"), timeout) as client:
-            given.setdefault("group.protocol", prepare_cluster(client, self._java_surroundings().replicas()))
+            given.setdefault("group.protocol", prepare_cluster(client, self._java_context().replicas()))
         return java.named(java.add(recipe, program, timeout)).wait_until_running()
 
     @command(
@@ -130,7 +130,7 @@ class JavaCommands:
         java = self._get_java_supervisor()
         recipe = java.prepare(JavaKind.WORD_COUNT, given, kafka_home, download=download)
         with self._admin.task(translatable("Creating the demo's topics"), timeout) as client:
-            given.setdefault("group.protocol", prepare_cluster(client, self._java_surroundings().replicas(), DEMOS[demo].topics))
+            given.setdefault("group.protocol", prepare_cluster(client, self._java_context().replicas(), DEMOS[demo].topics))
         return java.named(java.add(replace(recipe, demo=demo), program, timeout)).wait_until_running()
 
     @command(
@@ -198,7 +198,7 @@ class JavaCommands:
 
         with _making:
             if self._java is None:
-                self._java = JavaSupervisor(self._java_surroundings())
+                self._java = JavaSupervisor(self._java_context())
             return self._java
 
 

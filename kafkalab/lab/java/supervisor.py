@@ -37,7 +37,7 @@ _NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class JavaSurroundings:
+class JavaContext:
     """The cluster details that Java processes need."""
 
     hub: TelemetryHub
@@ -73,7 +73,7 @@ class JavaRecipe:
 class JavaSupervisor:
     """Manages a cluster's Java processes. All methods are thread-safe, and raise :class:`HostError` on failure."""
 
-    def __init__(self, cluster: JavaSurroundings) -> None:
+    def __init__(self, cluster: JavaContext) -> None:
         self._cluster = cluster
         self._programs: dict[str, SupervisedProgram] = {}
         self._recipes: dict[str, JavaRecipe] = {}

@@ -89,7 +89,7 @@ from kafkalab.lab.watchers.stacks import StackWatch
 
 if TYPE_CHECKING:
     from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
-    from kafkalab.lab.java.supervisor import JavaSurroundings
+    from kafkalab.lab.java.supervisor import JavaContext
     from kafkalab.lab.secure.setup import SecuritySetup
 
 
@@ -420,13 +420,13 @@ class BaseCluster(RecordedCommands, ClusterInterface):
             finally:
                 self._deleting_all.release()
 
-    def _java_surroundings(self) -> JavaSurroundings:
-        from kafkalab.lab.java.supervisor import JavaSurroundings
+    def _java_context(self) -> JavaContext:
+        from kafkalab.lab.java.supervisor import JavaContext
 
         # In the desktop app, do not run Connect workers in the current working directory, because users would not know where to find the
         # workers' files.
         temporary = None if self._options.data_dir else self.data_dir / "connect-files"
-        return JavaSurroundings(
+        return JavaContext(
             hub=self.hub,
             closing=self._closing,
             access=self._own_access,

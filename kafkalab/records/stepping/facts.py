@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
 from kafkalab.engine.telemetry.runs import OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.engine.telemetry.view import LevelView
-from kafkalab.records.stepping.surroundings import Surroundings
+from kafkalab.records.stepping.scope import SteppingScope
 
 
 class FactCollector:
@@ -30,12 +30,12 @@ class FactCollector:
         self._ended_transactions: dict[str, int] = {}
         """When the latest known one began, for each of the application's transactional ids."""
 
-    def follow(self, surroundings: Surroundings, partitions: Iterable[TopicPartition]) -> None:
-        self._applications = surroundings.applications
-        self._run_ids |= surroundings.run_ids
-        self._groups |= surroundings.groups
-        self._ended_transactions = {name: self._ended_transactions.get(name, -1) for name in surroundings.transactional_ids}
-        self._partitions = self._partitions.union(partitions) - surroundings.given_away
+    def follow(self, scope: SteppingScope, partitions: Iterable[TopicPartition]) -> None:
+        self._applications = scope.applications
+        self._run_ids |= scope.run_ids
+        self._groups |= scope.groups
+        self._ended_transactions = {name: self._ended_transactions.get(name, -1) for name in scope.transactional_ids}
+        self._partitions = self._partitions.union(partitions) - scope.given_away
 
     def take_events(self, events: Iterable[Event], view: LevelView) -> None:
         own = [

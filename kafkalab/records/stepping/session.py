@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.stepping.facts import FactCollector
 from kafkalab.records.stepping.positions import Positions, Unread
-from kafkalab.records.stepping.surroundings import Surroundings, surroundings_of
+from kafkalab.records.stepping.scope import SteppingScope, scope_of
 from kafkalab.records.stepping.waiting import Waiting, WaitingReader
 
 SEARCH_S: Final = 0.15
@@ -33,7 +33,7 @@ class Session:
         self.is_on = True
         self.history = StepHistory()
         self.facts = FactCollector(self.history, clock_offset_ms)
-        self.surroundings = Surroundings()
+        self.scope = SteppingScope()
         self.waiting = Waiting()
         self._reader = reader
         self._positions = Positions()
@@ -67,7 +67,7 @@ class Session:
     @property
     def knows_all_partitions(self) -> bool:
         """Whether it has fetched from all that are assigned to it, so that the oldest waiting record is known."""
-        return self.surroundings.assigned <= self._positions.readers.keys() and self._is_all_readable
+        return self.scope.assigned <= self._positions.readers.keys() and self._is_all_readable
 
     @property
     def overlooks_backlog(self) -> bool:
@@ -76,7 +76,7 @@ class Session:
     @property
     def level(self) -> SteppingLevel:
         return SteppingLevel(
-            applications=tuple(sorted(self.surroundings.applications)),
+            applications=tuple(sorted(self.scope.applications)),
             waiting_count=self.waiting.total,
             is_count_exact=self.waiting.is_total_exact and self._is_all_readable,
             is_continuing=self.is_continuing,
@@ -92,12 +92,12 @@ class Session:
 
         :param brokers: those that respond.
         """
-        before = (self.surroundings.notes, self.has_readers)
-        known = self.surroundings.applications | {reader.application for reader in readers}
-        self.surroundings = surroundings_of(self.name, known, view)
-        self._positions.take(readers, self.surroundings.instances, self.surroundings.given_away)
-        self.facts.follow(self.surroundings, self._positions.readers)
-        self._changes += before != (self.surroundings.notes, self.has_readers)
+        before = (self.scope.notes, self.has_readers)
+        known = self.scope.applications | {reader.application for reader in readers}
+        self.scope = scope_of(self.name, known, view)
+        self._positions.take(readers, self.scope.instances, self.scope.given_away)
+        self.facts.follow(self.scope, self._positions.readers)
+        self._changes += before != (self.scope.notes, self.has_readers)
         self._unread = {}
         self._is_all_readable = True
         for partition in self._positions.readers:
@@ -201,7 +201,7 @@ class Session:
             is_count_exact=level.is_count_exact,
             next_break=next((position for position in matches if position != self._broke_before), None),
             has_readers=self.has_readers,
-            notes=self.surroundings.notes if self.is_on else (),
+            notes=self.scope.notes if self.is_on else (),
         )
 
     def _open(self, records: Iterable[ListedRecord]) -> dict[TopicPartition, range]:

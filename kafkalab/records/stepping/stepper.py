@@ -19,8 +19,8 @@ from kafkalab.engine.telemetry.stepping import Step, StepDelivered, SteppingKey,
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.nodes.gate_control import GateControl
 from kafkalab.records.formats import RegistryAddress
+from kafkalab.records.stepping.scope import scope_of
 from kafkalab.records.stepping.session import Session, position_of
-from kafkalab.records.stepping.surroundings import surroundings_of
 from kafkalab.records.stepping.waiting import WaitingReader
 
 ROUND_S: Final = 0.1
@@ -148,7 +148,7 @@ class Stepper:
         If two names were started before their application connected, only the first has its readers.
         """
         for session in sorted(self._sessions.values(), key=lambda each: (not each.is_on, not each.has_readers, each.name != name)):
-            applications = {session.name, *session.surroundings.applications, *session.surroundings.aliases}
+            applications = {session.name, *session.scope.applications, *session.scope.aliases}
             if any(is_named(name, each, tuple) for each in applications) or is_named(session.name, name, tuple):
                 return session
         return None
@@ -162,9 +162,9 @@ class Stepper:
     def _check_can_step(self, name: str) -> None:
         if len(self._active) >= SESSIONS_MAX:
             raise HostError(translatable("At most {count} applications can step at a time.").format(count=SESSIONS_MAX))
-        surroundings = surroundings_of(name, (), self._hub.view())
-        if surroundings.share_groups and not surroundings.groups:
-            raise HostError(SHARE_REFUSAL.format(app=name, group=min(surroundings.share_groups)))
+        scope = scope_of(name, (), self._hub.view())
+        if scope.share_groups and not scope.groups:
+            raise HostError(SHARE_REFUSAL.format(app=name, group=min(scope.share_groups)))
 
     def _show_backlog(self, name: str) -> None:
         """Prepare to deliver several records at once, by waiting until Kafka Streams knows which of its inputs have lag.
@@ -288,7 +288,7 @@ class Stepper:
 
 
 def _why_no_step(session: Session, last: RecordPosition | None) -> str:
-    if not session.surroundings.applications:
+    if not session.scope.applications:
         return translatable("No application named {app} has connected.").format(app=session.name)
     if not session.has_readers:
         return translatable("{app} is not fetching, so no record waits for it.").format(app=session.name)

@@ -59,7 +59,7 @@ class ContainerClaim:
         return self.program_name or self.first_name
 
 
-class Surroundings(Protocol):
+class ClaimContext(Protocol):
     """What :func:`claim_for` needs to know about the machine and the cluster."""
 
     def is_connected(self, host: str, ports: Collection[int]) -> bool:
@@ -71,11 +71,11 @@ class Surroundings(Protocol):
         """Return a name that no other program has."""
 
 
-def claim_for(client: NewClient, claims: list[ContainerClaim], now_s: float, surroundings: Surroundings) -> ContainerClaim:
+def claim_for(client: NewClient, claims: list[ContainerClaim], now_s: float, context: ClaimContext) -> ContainerClaim:
     """Add a client to the claim of its container, or to a new claim. That claim becomes the last of ``claims``."""
-    claim = _existing_claim(client, claims, now_s, surroundings)
+    claim = _existing_claim(client, claims, now_s, context)
     if claim is None:
-        claim = ContainerClaim(client.host, client.name, _program_name(client, claims, surroundings))
+        claim = ContainerClaim(client.host, client.name, _program_name(client, claims, context))
         if claim.program_name and client.process is not None:
             claim.program = client.process.program.name
     else:
@@ -94,30 +94,30 @@ def _with_latest[T](items: Sequence[T], latest: T, limit: int) -> list[T]:
     return [*(item for item in items if item != latest), latest][-limit:]
 
 
-def _existing_claim(client: NewClient, claims: Sequence[ContainerClaim], now_s: float, surroundings: Surroundings) -> ContainerClaim | None:
+def _existing_claim(client: NewClient, claims: Sequence[ContainerClaim], now_s: float, context: ClaimContext) -> ContainerClaim | None:
     at_address = [claim for claim in reversed(claims) if claim.host == client.host]
     for claim in at_address:
         if client.process is not None and client.process.pid in claim.pids:
             return claim
     if not client.is_on_container_network:
-        ended = (claim for claim in at_address if not _is_running(claim, surroundings))
+        ended = (claim for claim in at_address if not _is_running(claim, context))
         return next((claim for claim in ended if not claim.program_name and claim.client_names.get(client.name)), None)
-    return next((claim for claim in at_address[:1] if _is_same_container(client, claim, now_s, surroundings)), None)
+    return next((claim for claim in at_address[:1] if _is_same_container(client, claim, now_s, context)), None)
 
 
-def _is_same_container(client: NewClient, claim: ContainerClaim, now_s: float, surroundings: Surroundings) -> bool:
+def _is_same_container(client: NewClient, claim: ContainerClaim, now_s: float, context: ClaimContext) -> bool:
     if claim.program_name:
-        return _is_running(claim, surroundings)
+        return _is_running(claim, context)
     if client.name == claim.first_name or claim.client_names.get(client.name):
         return True
-    return abs(now_s - claim.connected_s) < RECONNECTS_WITHIN_S or surroundings.is_connected(claim.host, claim.ports)
+    return abs(now_s - claim.connected_s) < RECONNECTS_WITHIN_S or context.is_connected(claim.host, claim.ports)
 
 
-def _is_running(claim: ContainerClaim, surroundings: Surroundings) -> bool:
-    return any(map(surroundings.is_alive, claim.pids))
+def _is_running(claim: ContainerClaim, context: ClaimContext) -> bool:
+    return any(map(context.is_alive, claim.pids))
 
 
-def _program_name(client: NewClient, claims: Sequence[ContainerClaim], surroundings: Surroundings) -> str:
+def _program_name(client: NewClient, claims: Sequence[ContainerClaim], context: ClaimContext) -> str:
     """Return the program's first name that no running container at another address has, or an empty string.
 
     Unrelated images have files with the same path, such as ``/app.jar``. A container that is recreated gets the name that it has freed.
@@ -125,15 +125,15 @@ def _program_name(client: NewClient, claims: Sequence[ContainerClaim], surroundi
     if client.process is None:
         return ""
     others = (claim for claim in claims if claim.program_name and claim.host != client.host)
-    taken = {claim.program_name for claim in others if _is_running(claim, surroundings)}
+    taken = {claim.program_name for claim in others if _is_running(claim, context)}
     program = client.process.program
     if client.is_chosen:
         # The clients of a restarted container can connect in another order.
         earlier = (claim for claim in reversed(claims) if claim.program == program.name and client.name in claim.client_names)
-        ended = (claim.program_name for claim in earlier if not _is_running(claim, surroundings))
+        ended = (claim.program_name for claim in earlier if not _is_running(claim, context))
         return next((name for name in ended if name not in taken), "")
     variants = (program._replace(detail=f"{program.detail} in container {number}") for number in range(NUMBER_MAX))
-    return next((name for name in map(surroundings.name_of, variants) if name not in taken), "")
+    return next((name for name in map(context.name_of, variants) if name not in taken), "")
 
 
 def claim_container(directory: Path, client: NewClient) -> ContainerClaim:

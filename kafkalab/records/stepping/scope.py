@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelView
 
 
-class Surroundings(NamedTuple):
+class SteppingScope(NamedTuple):
     applications: frozenset[str] = frozenset()
     instances: frozenset[str] = frozenset()
     """Those that have a connection."""
@@ -43,7 +43,7 @@ class Surroundings(NamedTuple):
         )
 
 
-def surroundings_of(name: str, known: Collection[str], view: LevelView) -> Surroundings:
+def scope_of(name: str, known: Collection[str], view: LevelView) -> SteppingScope:
     """:param known: the applications that the name has selected before, which includes those that have it as an alias."""
     connections = [level for level in view.of(ConnectionKey).values() if level.application]
     applications = {*known, *(level.application for level in connections if is_named(name, level.application, tuple))}
@@ -68,7 +68,7 @@ def surroundings_of(name: str, known: Collection[str], view: LevelView) -> Surro
             else:
                 others.update(_partitions(member.assignment))
                 neighbors.add((member.application, key.group_id))
-    return Surroundings(
+    return SteppingScope(
         frozenset(applications),
         frozenset(instances),
         frozenset(groups - share_groups),
