@@ -31,7 +31,7 @@ from kafkalab.engine.record.batch import (
 from kafkalab.engine.record.compression import compress
 from kafkalab.records.reading.batches import Chunk, why_unreadable
 from kafkalab.records.reading.logs import Logs, NotReturned, OutOfRange, PartitionUnavailable
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 
 FETCH_BYTES: Final = 4 << 20
 MERGED_BYTES_MAX: Final = 1 << 20
@@ -70,7 +70,7 @@ class ReadBatch:
     header: BatchHeader
     data: memoryview
     wanted: range
-    standing: Standing = Standing.PLAIN
+    transaction_status: TransactionStatus = TransactionStatus.PLAIN
     _records: SplitRecords | None = None
 
     @property
@@ -153,13 +153,13 @@ def fetch_batches(logs: Logs, partition: int, wanted: range, size_bytes: int = F
         raise PartitionUnavailable.damaged(wanted.start)
 
     def batches() -> Iterator[ReadBatch]:
-        for position, standing in chunk.standings():
+        for position, transaction_status in chunk.transaction_statuses():
             header = read_header(data, position)
             try:
                 validate(data, position, header)
             except ApiError as error:
                 raise PartitionUnavailable(why_unreadable(header, error)) from error
-            yield ReadBatch(header, data[position : position + header.size_bytes], wanted, standing)
+            yield ReadBatch(header, data[position : position + header.size_bytes], wanted, transaction_status)
 
     return batches(), min(chunk.next_offset, wanted.stop)
 
@@ -187,9 +187,9 @@ def start_after(error: OutOfRange, offset: int) -> int:
 def committed(batches: Iterable[ReadBatch]) -> Iterator[ReadBatch]:
     """Yield the batches whose records are visible to a ``read_committed`` consumer."""
     for batch in batches:
-        if batch.standing is Standing.UNDECIDED:
+        if batch.transaction_status is TransactionStatus.UNDECIDED:
             raise ClientError(UNDECIDED.format(offset=batch.header.base_offset))
-        if batch.standing in (Standing.PLAIN, Standing.COMMITTED) and batch.offsets:
+        if batch.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED) and batch.offsets:
             yield batch
 
 

@@ -17,7 +17,7 @@ from kafkalab.copy.sides import SOURCE, TARGET, CopyError, at
 from kafkalab.copy.transfer import PartitionTransfer
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import SEQUENCE_MAX
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 
 
 class SidesDiffer(CopyError):
@@ -62,7 +62,7 @@ class PartitionComparison:
     def _source_batches(self) -> Iterator[ReadBatch]:
         transfer, bookmark = self.transfer, self.transfer.bookmark
         for batch in read_batches(transfer.source_logs, transfer.partition.partition, range(bookmark.source_start, bookmark.source_end)):
-            if batch.standing is Standing.ABORTED:
+            if batch.transaction_status is TransactionStatus.ABORTED:
                 self.aborted += len(batch.offsets)
             yield batch
 

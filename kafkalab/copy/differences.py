@@ -12,7 +12,7 @@ from kafkalab.copy.transfer import PartitionTransfer
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import read_varint
 from kafkalab.records.reading.logs import Logs
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 
 SAMPLE_RECORDS: Final = 10_000
 SHOWN_KEY_BYTES: Final = 60
@@ -48,7 +48,7 @@ class LogRange(NamedTuple):
     def records(self, start: int = 0) -> Iterator[_Record]:
         with at(self.side, self.logs.topic):
             for batch in read_batches(self.logs, self.partition, range(max(start, self.offsets.start), self.offsets.stop)):
-                if batch.standing in (Standing.PLAIN, Standing.COMMITTED):
+                if batch.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED):
                     for offset, timestamp, body in zip(*batch.records, strict=True):
                         yield _Record(offset, timestamp, body, batch.header.producer_id)
 

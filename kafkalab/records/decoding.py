@@ -16,7 +16,7 @@ from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECOR
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatChoice, FormatKind, decode_or_guess, guess, open_format
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 Side = Literal["key", "value"]
 AUTOMATIC: Final = FormatChoice()
@@ -71,11 +71,11 @@ class Decoder:
         content = record.key if side == "key" else record.value
         if content is None:
             return None
-        if record.standing is Standing.UNREADABLE:
+        if record.transaction_status is TransactionStatus.UNREADABLE:
             return guess(content)
         chosen = self._formats[side]
         try:
-            if record.standing is Standing.CONTROL:
+            if record.transaction_status is TransactionStatus.CONTROL:
                 return _control(record, side)
             if self._is_internal and chosen.choice.kind is FormatKind.AUTO:
                 return _internal(record, side)

@@ -290,7 +290,7 @@ def _filter_problems(finder: MatchReader, *, has_matches: bool) -> list[str]:
 def _arrivals(finder: MatchReader, *, may_quote: bool) -> list[str]:
     """Describe the latest records in the topic, whether or not they match."""
     from kafkalab.records.finding import decoded_record
-    from kafkalab.records.record import Standing
+    from kafkalab.records.record import TransactionStatus
     from kafkalab.records.writing.conventions import latest_records
 
     topic = finder.logs.topic
@@ -303,7 +303,7 @@ def _arrivals(finder: MatchReader, *, may_quote: bool) -> list[str]:
             lines.append(f"The latest records in {topic}:")
         for record in latest:
             shown = decoded_record(record, finder.decoder) if may_quote else f"{topic}-{record.partition} offset {record.offset}"
-            lines.append(f"  {shown}{' (aborted)' if record.standing is Standing.ABORTED else ''}")
+            lines.append(f"  {shown}{' (aborted)' if record.transaction_status is TransactionStatus.ABORTED else ''}")
     return lines
 
 

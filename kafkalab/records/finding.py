@@ -19,7 +19,7 @@ from kafkalab.records.formats import Decoded, FormatError, FormatKind, RegistryA
 from kafkalab.records.reading.committed import CommittedLogs
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import Headers, ListedRecord, Standing
+from kafkalab.records.record import Headers, ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter, compile_node
 from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
@@ -247,9 +247,9 @@ class MatchReader:
         for record in scan:
             if record is None:
                 continue
-            if record.standing is Standing.UNREADABLE:
+            if record.transaction_status is TransactionStatus.UNREADABLE:
                 problems.setdefault(record.partition, record.problem)
-            elif not record.is_data or record.standing is Standing.ABORTED:
+            elif not record.is_data or record.transaction_status is TransactionStatus.ABORTED:
                 continue
             elif self._filter and (reason := self._filter.problem(record)):
                 self.undecodable = self.undecodable or _UNDECODABLE.format(

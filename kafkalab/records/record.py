@@ -16,7 +16,7 @@ def size_of_headers(headers: Headers) -> int:
     return sum(len(name.encode()) + len(content or b"") for name, content in headers)
 
 
-class Standing(IntEnum):
+class TransactionStatus(IntEnum):
     """A record's transactional status and visibility to consumers."""
 
     PLAIN = 0
@@ -46,7 +46,7 @@ class ListedRecord(NamedTuple):
     """The batch header, which holds the codec, producer, sequence, leader epoch and timestamp type. None if the record was not read from a
     log.
     """
-    standing: Standing = Standing.PLAIN
+    transaction_status: TransactionStatus = TransactionStatus.PLAIN
 
     @property
     def headers_size_bytes(self) -> int:
@@ -60,12 +60,12 @@ class ListedRecord(NamedTuple):
     @property
     def is_data(self) -> bool:
         """Whether this is a data record written by a producer."""
-        return self.standing < Standing.CONTROL
+        return self.transaction_status < TransactionStatus.CONTROL
 
     @property
     def problem(self) -> str:
         """Why the batch that this record stands for cannot be read. Empty for a real record."""
-        return (self.value or b"").decode() if self.standing is Standing.UNREADABLE else ""
+        return (self.value or b"").decode() if self.transaction_status is TransactionStatus.UNREADABLE else ""
 
 
 Progress = Callable[[int, int], None]

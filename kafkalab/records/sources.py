@@ -12,7 +12,7 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, covered, open_logs
 from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, OnWait, Progress, RecordSource, Standing
+from kafkalab.records.record import ListedRecord, OnWait, Progress, RecordSource, TransactionStatus
 from kafkalab.records.search.filters import compile_filter
 
 
@@ -33,9 +33,9 @@ def read_query(
             if record is None:
                 raise_if_incomplete(scan.problems)
                 progress(scan.passed, scan.total)
-            elif record.standing is Standing.UNREADABLE:
+            elif record.transaction_status is TransactionStatus.UNREADABLE:
                 raise_if_incomplete({record.partition: record.problem})
-            elif record.is_data and record.standing is not Standing.ABORTED:
+            elif record.is_data and record.transaction_status is not TransactionStatus.ABORTED:
                 yield record
         raise_if_incomplete(scan.problems)
 

@@ -20,7 +20,7 @@ from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.files import formulas, spreadsheets
 from kafkalab.records.formats import Format, FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.writing.producer import NewRecord
 
 COLUMNS: Final = (
@@ -42,7 +42,9 @@ COLUMNS: Final = (
 _BINARY: Final = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f]")
 _START: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _CODECS: Final = {codec.value: codec.name.lower() for codec in Codec}
-_TRANSACTIONS: Final = {standing: standing.name.lower() for standing in Standing} | {Standing.PLAIN: "none"}
+_TRANSACTIONS: Final = {transaction_status: transaction_status.name.lower() for transaction_status in TransactionStatus} | {
+    TransactionStatus.PLAIN: "none"
+}
 
 Row = dict[str, Any]
 
@@ -99,7 +101,7 @@ def row_of(record: ListedRecord, formats: Mapping[str, Format]) -> Row:
         if batch.base_sequence >= 0:
             row["sequence"] = (batch.base_sequence + record.offset - batch.base_offset) & SEQUENCE_MAX
         row["leader_epoch"] = batch.partition_leader_epoch
-    row["transaction"] = _TRANSACTIONS[record.standing]
+    row["transaction"] = _TRANSACTIONS[record.transaction_status]
     return row
 
 

@@ -10,7 +10,7 @@ from kafkalab.analysis.joins.results import KeyPosition
 from kafkalab.engine.telemetry.frameworks import is_repartition_topic
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 RECORDS_MAX: Final = 100_000
 BYTES_MAX: Final = 50_000_000
@@ -110,9 +110,9 @@ def read_keys(logs: FetchedLogs, records_max: int) -> TopicKeys:
             index.is_truncated = True
             break
         size_bytes += record.size_bytes
-        if record.standing in (Standing.PLAIN, Standing.COMMITTED):
+        if record.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED):
             index.add(record)
-        elif record.standing is Standing.UNREADABLE:
+        elif record.transaction_status is TransactionStatus.UNREADABLE:
             index.problems[record.partition] = record.problem
         elif record.is_data:
             index.has_uncommitted = True

@@ -24,7 +24,7 @@ from kafkalab.engine.record.batch import (
     validate,
 )
 from kafkalab.engine.record.compression import DECOMPRESSED_BYTES_MAX, LargeRecords
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.columns import Batch, Columns, Located, read_field, read_headers
 from kafkalab.records.search.screens import Screen, survivors
 from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
@@ -60,8 +60,8 @@ class Fetched(NamedTuple):
         return cls(bytes(result.records or b""), aborted)
 
 
-_CandidateBatch = tuple[int, Standing, list[int] | None]
-"""A batch that may contain search matches. The tuple holds the batch's byte position, its transactional status (:class:`Standing`), and the
+_CandidateBatch = tuple[int, TransactionStatus, list[int] | None]
+"""A batch that may contain search matches. The tuple holds the batch's byte position, its :class:`TransactionStatus`, and the
 positions of the records that may match, if they are already known.
 """
 _Selected = tuple[Batch, bytes, list[int]]
@@ -86,7 +86,7 @@ class Chunk:
         self.first_offset = next_offset = int.from_bytes(data[:8], "big")
         coming_aborts = sorted(fetched.aborted or (), reverse=True)
         aborting: set[int] = set()
-        plain, otherwise = Standing.PLAIN, Standing.UNDECIDED if fetched.aborted is None else Standing.COMMITTED
+        plain, otherwise = TransactionStatus.PLAIN, TransactionStatus.UNDECIDED if fetched.aborted is None else TransactionStatus.COMMITTED
         find: Finder | None = None
         place = timestamp_ms = -1
         position, size, unpack = 0, len(data), _OUTLINE.unpack_from
@@ -100,39 +100,39 @@ class Chunk:
                 next_offset = base_offset
             if base_offset >= end_offset:
                 break
-            next_offset, timestamp_ms, standing = base_offset + last_delta + 1, max_timestamp_ms, plain
+            next_offset, timestamp_ms, transaction_status = base_offset + last_delta + 1, max_timestamp_ms, plain
             if count <= last_delta:
                 self._record_gaps(position)
             if attributes & (TRANSACTIONAL_BIT | CONTROL_BIT):
                 while coming_aborts and coming_aborts[-1][0] < next_offset:
                     aborting.add(coming_aborts.pop()[1])
                 if attributes & CONTROL_BIT:
-                    standing = Standing.CONTROL
+                    transaction_status = TransactionStatus.CONTROL
                     aborting.discard(producer_id)
                 else:
-                    standing = Standing.ABORTED if producer_id in aborting else otherwise
+                    transaction_status = TransactionStatus.ABORTED if producer_id in aborting else otherwise
             if sieve is None or attributes & (CODEC_MASK | CONTROL_BIT):
-                self._candidate_batches.append((position, standing, None))
+                self._candidate_batches.append((position, transaction_status, None))
             elif place < end:
                 # Search the raw bytes of all uncompressed batches in one pass. This is faster than starting a new search for each batch.
                 find = find or sieve(data)
                 try:
                     starts, place = _locate(data, position + HEADER_BYTES, end, find, place)
                     if starts:
-                        self._candidate_batches.append((position, standing, starts))
+                        self._candidate_batches.append((position, transaction_status, starts))
                 except ApiError, IndexError:
-                    self._candidate_batches.append((position, standing, None))
+                    self._candidate_batches.append((position, transaction_status, None))
             position = end
         self.next_offset = next_offset
         self.size_bytes = position
         self.last_timestamp_ms = timestamp_ms
         self.first_timestamp_ms = read_header(data).base_timestamp if position else -1
 
-    def standings(self) -> Iterator[tuple[int, Standing]]:
-        """Yield the byte position and transactional status (:class:`Standing`) of each batch. A batch is skipped if a quick scan of its raw
+    def transaction_statuses(self) -> Iterator[tuple[int, TransactionStatus]]:
+        """Yield the byte position and :class:`TransactionStatus` of each batch. A batch is skipped if a quick scan of its raw
         bytes shows that it cannot match the search filter.
         """
-        return ((position, standing) for position, standing, _ in self._candidate_batches)
+        return ((position, transaction_status) for position, transaction_status, _ in self._candidate_batches)
 
     def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[ListedRecord]:
         """Yield the records that may match the search filter. The other records are rejected before parsing, by quick checks on the raw
@@ -163,17 +163,17 @@ class Chunk:
                 for candidate in group[::step]:
                     yield from self._records_of([candidate], screen, step)
             return
-        for (header, standing), payload, starts in selected[::step]:
+        for (header, transaction_status), payload, starts in selected[::step]:
             try:
                 for start in starts[::step]:
-                    yield self._record(payload, start, header, standing)
+                    yield self._record(payload, start, header, transaction_status)
             except (ApiError, IndexError) as error:
                 yield self._unreadable(header, error)
 
     def _unreadable(self, header: BatchHeader, error: Exception) -> ListedRecord:
         reason = why_unreadable(header, error).encode()
         place = (self._topic, self._partition, header.last_offset, header.max_timestamp)
-        return ListedRecord(*place, None, reason, (), header, Standing.UNREADABLE)
+        return ListedRecord(*place, None, reason, (), header, TransactionStatus.UNREADABLE)
 
     def _select(self, group: list[_CandidateBatch], screen: Screen | None) -> list[_Selected]:
         """Select the records that may match the search filter, in log order. This step runs only fast checks, which look at raw bytes or at
@@ -184,10 +184,10 @@ class Chunk:
         searched: list[_CandidateBatch] = []
         batches: list[Batch] = []
         for candidate in group:
-            position, standing, starts = candidate
+            position, transaction_status, starts = candidate
             header = read_header(data, position)
             validate(data, position, header)
-            batch = Batch(header, standing)
+            batch = Batch(header, transaction_status)
             if header.is_control:
                 payload = bytes(records_payload(data, position, header))
                 selected[position] = batch, payload, _locate(payload, 0, len(payload), None)[0]
@@ -232,7 +232,7 @@ class Chunk:
             begin += len(part)
         return located
 
-    def _record(self, payload: bytes, at: int, header: BatchHeader, standing: Standing) -> ListedRecord:
+    def _record(self, payload: bytes, at: int, header: BatchHeader, transaction_status: TransactionStatus) -> ListedRecord:
         timestamp_delta, at = read_varint(payload, at + 1, VARLONG_BYTES_MAX)
         offset_delta, at = read_varint(payload, at)
         key, at = read_field(payload, at)
@@ -240,7 +240,7 @@ class Chunk:
         headers = read_headers(payload, at) if payload[at] else ()
         timestamp_ms = header.max_timestamp if header.is_log_append_time else header.base_timestamp + timestamp_delta
         offset = header.base_offset + offset_delta
-        return ListedRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, standing)
+        return ListedRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, transaction_status)
 
     def _record_gaps(self, position: int) -> None:
         header = read_header(self._data, position)

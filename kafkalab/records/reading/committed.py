@@ -13,12 +13,14 @@ from kafkalab.engine.record.control import ControlType, decode_key
 from kafkalab.records.reading.batches import Chunk, Fetched
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search import screens
 from kafkalab.records.search.filters import Filter
 
 POLL_S: Final = 0.02
-_MARKERS: Final = Filter(lambda record: record.standing is Standing.CONTROL, screen=screens.of_batch(lambda batch: False))
+_MARKERS: Final = Filter(
+    lambda record: record.transaction_status is TransactionStatus.CONTROL, screen=screens.of_batch(lambda batch: False)
+)
 
 
 class CommittedLogs(FetchedLogs):
@@ -35,8 +37,12 @@ class CommittedLogs(FetchedLogs):
         fetched = super().fetch(partition, offset, size_bytes)
         if fetched.aborted is not None:
             return fetched
-        standings = Chunk(self.topic, partition, fetched, 2**63, None).standings()
-        undecided = [read_header(fetched.data, position) for position, standing in standings if standing is Standing.UNDECIDED]
+        transaction_statuses = Chunk(self.topic, partition, fetched, 2**63, None).transaction_statuses()
+        undecided = [
+            read_header(fetched.data, position)
+            for position, transaction_status in transaction_statuses
+            if transaction_status is TransactionStatus.UNDECIDED
+        ]
         left_out = [(batch.base_offset, batch.producer_id) for batch in undecided if not self._is_committed(partition, batch)]
         return Fetched(fetched.data, left_out)
 
@@ -67,7 +73,10 @@ class CommittedLogs(FetchedLogs):
         markers = [
             record
             for record in scan
-            if record and record.standing is Standing.CONTROL and record.batch and record.batch.producer_id == batch.producer_id
+            if record
+            and record.transaction_status is TransactionStatus.CONTROL
+            and record.batch
+            and record.batch.producer_id == batch.producer_id
         ]
         if scan.problems:
             raise PartitionUnavailable(scan.problems[partition])

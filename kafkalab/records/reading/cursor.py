@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.records.reading.logs import INCOMPLETE, Logs, PartitionUnavailable
 from kafkalab.records.reading.scan import PartitionScan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 FETCH_BYTES: Final = 1 << 20
 
@@ -31,13 +31,13 @@ class Cursor:
         scan.first_fetch_bytes = fetch_bytes
         self.read_bytes = 0
         for _, _, passed, record in scan.steps():
-            if record is not None and record.standing is Standing.UNREADABLE:
+            if record is not None and record.transaction_status is TransactionStatus.UNREADABLE:
                 raise self._incomplete(logs, record.problem)
             self.offset = start + passed
             self.read_bytes = scan.size_bytes
             if record is None and self.read_bytes >= bytes_max:
                 return
-            if record is not None and record.standing in (Standing.PLAIN, Standing.COMMITTED):
+            if record is not None and record.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED):
                 yield record
         if scan.problem:
             raise self._incomplete(logs, scan.problem)

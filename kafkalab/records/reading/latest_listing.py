@@ -12,7 +12,7 @@ from kafkalab.records.reading.listing import TAIL_WORK_MAX_S, Listing
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, Logs
 from kafkalab.records.reading.query import RecordQuery, Status
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 ROUND_BYTES_MAX: Final = 16 << 20
 ROUND_KEYS_MAX: Final = 10_000
@@ -67,7 +67,10 @@ class LatestListing(Listing):
 
     def _is_reliable(self, record: ListedRecord) -> bool:
         """Give up on a partition at a record that may or may not have replaced a value."""
-        if record.standing in (Standing.UNREADABLE, Standing.UNDECIDED) and record.partition not in self._unlisted:
+        if (
+            record.transaction_status in (TransactionStatus.UNREADABLE, TransactionStatus.UNDECIDED)
+            and record.partition not in self._unlisted
+        ):
             reason = record.problem or _UNDECIDED.format(offset=record.offset)
             self._unlisted = self._unlisted | {record.partition: reason}
         return record.partition not in self._unlisted
@@ -114,7 +117,11 @@ class LatestListing(Listing):
         for record in scan:
             # The first fetches do not count, because they may be slow.
             deadline = deadline or time.monotonic() + TAIL_WORK_MAX_S
-            if record is not None and self._is_reliable(record) and record.standing in (Standing.PLAIN, Standing.COMMITTED):
+            if (
+                record is not None
+                and self._is_reliable(record)
+                and record.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED)
+            ):
                 newest[record.partition, record.offset if record.key is None else record.key] = record
                 size_bytes += record.size_bytes
             if size_bytes > ROUND_BYTES_MAX or len(newest) > ROUND_KEYS_MAX or time.monotonic() > deadline:

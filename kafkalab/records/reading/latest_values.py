@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.records.reading.query import LatestStatus
 from kafkalab.records.reading.spool import Spool
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter
 
 KEYS_MAX: Final = 200_000
@@ -117,7 +117,7 @@ class LatestValues:
 
     def _digest_of(self, record: ListedRecord) -> bytes | None:
         """Identify a record's key. Return None if the record gives no key a value."""
-        if record.standing not in (Standing.PLAIN, Standing.COMMITTED):
+        if record.transaction_status not in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED):
             return None
         if record.key is None:
             self._keyless += 1

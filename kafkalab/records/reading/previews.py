@@ -40,7 +40,7 @@ def row_of(record: ListedRecord, decoder: Decoder, marks: Marks) -> ShownRow:
         value and _cell(value.text, "value", marks),
         _cell(headers, "headers", marks),
         record.size_bytes,
-        record.standing,
+        record.transaction_status,
         _problems(key, value),
         letter and (letter.message or letter.exception_name)[:CELL_CHARACTERS],
     )

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.record.batch import BatchHeader
 from kafkalab.records.formats import FormatChoice
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 
 
 class Start(Enum):
@@ -21,11 +21,11 @@ class Start(Enum):
 
 
 class RecordedBatch(NamedTuple):
-    """A batch from a recording. ``standing`` tells whether its transaction was aborted or is still undecided."""
+    """A batch from a recording. ``transaction_status`` tells whether its transaction was aborted or is still undecided."""
 
     header: BatchHeader
     data: bytes
-    standing: Standing
+    transaction_status: TransactionStatus
 
 
 class RecordedPartition(NamedTuple):

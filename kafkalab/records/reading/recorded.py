@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping
 
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.query import RecordedPartition
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 
 
 class RecordedLogs:
@@ -30,11 +30,11 @@ class RecordedLogs:
         if start == len(batches):
             return Fetched(b"")
         # The markers that end transactions may not have been captured, so one result must not mix different outcomes.
-        standing, data, producers = batches[start].standing, bytearray(), set()
+        transaction_status, data, producers = batches[start].transaction_status, bytearray(), set()
         for place in range(start, len(batches)):
-            if batches[place].standing is not standing or (data and len(data) >= size_bytes):
+            if batches[place].transaction_status is not transaction_status or (data and len(data) >= size_bytes):
                 break
             data += batches[place].data
             producers.add(batches[place].header.producer_id)
-        aborted = [(0, producer_id) for producer_id in producers if standing is Standing.ABORTED]
-        return Fetched(bytes(data), None if standing is Standing.UNDECIDED else aborted)
+        aborted = [(0, producer_id) for producer_id in producers if transaction_status is TransactionStatus.ABORTED]
+        return Fetched(bytes(data), None if transaction_status is TransactionStatus.UNDECIDED else aborted)

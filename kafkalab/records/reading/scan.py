@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.records.reading.batches import Chunk
 from kafkalab.records.reading.logs import Logs, NotReturned, OutOfRange, PartitionUnavailable
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter
 
 HELD_BYTES: Final = 48 << 20
@@ -67,7 +67,7 @@ class PartitionScan:
                 holes = [(low, chunk.first_offset), *chunk.holes] if chunk.size_bytes else [(low, high)]
                 self.compacted += sum(max(0, min(last, high) - max(first, low)) for first, last in holes)
                 for count, record in enumerate(chunk.records(backwards=backwards, screen=screen), 1):
-                    is_damaged = record.standing is Standing.UNREADABLE
+                    is_damaged = record.transaction_status is TransactionStatus.UNREADABLE
                     if low <= record.offset < high or is_damaged:
                         is_match = test is None or is_damaged or test(record)
                         if is_match or count % MISSES_PER_STEP == 0:

@@ -2,7 +2,7 @@
 
 from typing import Final, NamedTuple
 
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 CELL_CHARACTERS: Final = 240
 TEXT_CHARACTERS: Final = 20_000
@@ -26,7 +26,7 @@ class ShownRow(NamedTuple):
     value: ShownCell | None
     headers: ShownCell
     size_bytes: int
-    standing: Standing
+    transaction_status: TransactionStatus
     problem: str
     error: str | None = None
     """For a dead letter, the exception's message or else its name."""

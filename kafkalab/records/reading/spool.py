@@ -8,7 +8,7 @@ import threading
 from array import array
 
 from kafkalab.engine.record.batch import BatchHeader
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 
 class Spool:
@@ -39,7 +39,9 @@ class Spool:
     def _write(self, record: ListedRecord) -> int:
         """Add a record to the file, and return its position."""
         start = self.size_bytes
-        self.size_bytes += self._file.write(marshal.dumps((record[:-2], record.batch and tuple(record.batch), int(record.standing))))
+        self.size_bytes += self._file.write(
+            marshal.dumps((record[:-2], record.batch and tuple(record.batch), int(record.transaction_status)))
+        )
         return start
 
     def __getitem__(self, index: int) -> ListedRecord:
@@ -47,8 +49,8 @@ class Spool:
             self._file.seek(self._starts[index])
             data = self._file.read(self._sizes[index])
             self._file.seek(self.size_bytes)
-        fields, batch, standing = marshal.loads(data)
-        return ListedRecord._make((*fields, batch and BatchHeader(*batch), Standing(standing)))
+        fields, batch, transaction_status = marshal.loads(data)
+        return ListedRecord._make((*fields, batch and BatchHeader(*batch), TransactionStatus(transaction_status)))
 
     def close(self) -> None:
         with self._lock:

@@ -6,7 +6,7 @@ from importlib.util import find_spec
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.record.batch import VARINT_BYTES_MAX, VARLONG_BYTES_MAX, BatchHeader, header_name, read_varint
-from kafkalab.records.record import Headers, Standing, size_of_headers
+from kafkalab.records.record import Headers, TransactionStatus, size_of_headers
 
 ARRAY_RECORDS_MIN: Final = 80
 """NumPy is used only if there are at least this many records. With fewer records, its call overhead outweighs the speedup."""
@@ -16,7 +16,7 @@ _HAS_NUMPY: Final = find_spec("numpy") is not None
 
 class Batch(NamedTuple):
     header: BatchHeader
-    standing: Standing
+    transaction_status: TransactionStatus
 
 
 class Located(NamedTuple):

@@ -13,17 +13,17 @@ from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import FormatKind, guess
 from kafkalab.records.formats.schema import schema_id_of
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.comparing import text_of
 from kafkalab.records.search.syntax import FIELDS
 
 Getter = Callable[[ListedRecord], Any]
 
 TRANSACTION_WORDS: Final = {
-    Standing.COMMITTED: "committed",
-    Standing.ABORTED: "aborted",
-    Standing.UNDECIDED: "undecided",
-    Standing.CONTROL: "control",
+    TransactionStatus.COMMITTED: "committed",
+    TransactionStatus.ABORTED: "aborted",
+    TransactionStatus.UNDECIDED: "undecided",
+    TransactionStatus.CONTROL: "control",
 }
 NUMBERS: Final[dict[str, Getter]] = {
     "partition": attrgetter("partition"),
@@ -47,7 +47,7 @@ class Fields:
             "key": partial(self._data, "key"),
             "value": partial(self._data, "value"),
             "headers": _headers,
-            "transaction": lambda record: TRANSACTION_WORDS.get(record.standing),
+            "transaction": lambda record: TRANSACTION_WORDS.get(record.transaction_status),
             "dead_letter": _error_group,
             **NUMBERS,
         }
@@ -94,7 +94,7 @@ class Fields:
 
     def _contents(self, side: Side, record: ListedRecord) -> list[bytes | None]:
         content = record.key if side == "key" else record.value
-        is_stored_text = record.standing is not Standing.CONTROL and not self._has_schema(side, record, content)
+        is_stored_text = record.transaction_status is not TransactionStatus.CONTROL and not self._has_schema(side, record, content)
         if self.is_verbatim[side] and is_stored_text:
             return [content]
         decoded = self._decoder.decode(record, side)

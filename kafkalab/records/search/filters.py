@@ -136,7 +136,7 @@ def _on_data(field: str, fits: Callable[[Any], bool], fields: Fields) -> Filter:
     if root in ("key", "value") and names and MEMBERS_ONLY.fullmatch(field):
         screen = screens.of_member(root, names, fits)
     elif field == "transaction":
-        screen = screens.of_batch(lambda batch: fits(TRANSACTION_WORDS.get(batch.standing)))
+        screen = screens.of_batch(lambda batch: fits(TRANSACTION_WORDS.get(batch.transaction_status)))
     return Filter(lambda record: fits(get(record)), screen=screen)
 
 

@@ -16,7 +16,7 @@ from kafkalab.records.finding import decoder_for
 from kafkalab.records.formats import RegistryAddress
 from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MAX, FETCH_BYTES_MIN, HELD_BYTES, PartitionScan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter, compile_filter
 from kafkalab.records.search.syntax import FilterError
 from kafkalab.records.stepping.positions import Unread
@@ -113,12 +113,12 @@ class WaitingReader:
 
     def _scan(self, logs: FetchedLogs, partition: int, unread: Unread, fetch_bytes: int) -> Iterator[ListedRecord]:
         scan = PartitionScan(logs, partition, unread.offsets, None, backwards=False, fetch_bytes=fetch_bytes)
-        unseen = (Standing.CONTROL, Standing.ABORTED) if unread.reads_committed else (Standing.CONTROL,)
+        unseen = (TransactionStatus.CONTROL, TransactionStatus.ABORTED) if unread.reads_committed else (TransactionStatus.CONTROL,)
         try:
             for *_, record in scan.steps():
-                if record is None or record.standing in unseen:
+                if record is None or record.transaction_status in unseen:
                     continue
-                if record.standing is Standing.UNREADABLE and record.batch is not None:
+                if record.transaction_status is TransactionStatus.UNREADABLE and record.batch is not None:
                     # A corrupt batch cannot be cut, so it is one step.
                     record = record._replace(offset=max(record.batch.last_offset, unread.offsets.start))
                 yield record

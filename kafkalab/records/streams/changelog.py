@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry.frameworks import has_subscriptions
 from kafkalab.records.formats.streams_layouts import TIMES, SubscriptionKey, TimedKey, subscription, subscription_key
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.streams.kinds import StoreKind, key_layout, store_kind
 
 TIMES_KEPT: Final = 32
@@ -184,9 +184,9 @@ class Changelog:
         size_bytes = 0
         for count, record in enumerate(filter(None, scan), 1):
             size_bytes += len(record.key or b"") + len(record.value or b"")
-            if budget.is_exceeded_by(count, size_bytes) or record.standing is Standing.UNREADABLE:
+            if budget.is_exceeded_by(count, size_bytes) or record.transaction_status is TransactionStatus.UNREADABLE:
                 outcome.is_complete = False
                 return
-            if record.key is not None and record.standing in (Standing.PLAIN, Standing.COMMITTED):
+            if record.key is not None and record.transaction_status in (TransactionStatus.PLAIN, TransactionStatus.COMMITTED):
                 yield record
         outcome.problem = scan.problems.get(number, "")

@@ -17,7 +17,7 @@ from kafkalab.records.reading.logs import NO_LEADER, Logs, NotReturned
 from kafkalab.records.reading.query import RecordedPartition
 from kafkalab.records.reading.recorded import RecordedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MAX, FETCH_BYTES_MIN, HELD_BYTES, PartitionScan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter
 from kafkalab.records.tracing.prefetch import REQUESTS_AT_ONCE, OverBudget, PrefetchedLogs, Prefetcher, Wanted
 from kafkalab.records.tracing.scope import EVERYTHING, TraceScope
@@ -138,7 +138,7 @@ class Coverage(ABC):
         try:
             for _, _, passed, record in scan.steps():
                 self.searched = min(self.total, searched + max(0, passed))
-                if record is not None and record.standing is Standing.UNREADABLE:
+                if record is not None and record.transaction_status is TransactionStatus.UNREADABLE:
                     self._damage[key] = record.problem
                 else:
                     yield record

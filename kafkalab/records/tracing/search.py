@@ -239,7 +239,7 @@ def _traced(record: ListedRecord, decoder: Decoder, matches: tuple[str, ...]) ->
         None if key is None else shortened(key.text),
         None if value is None else shortened(value.text),
         matches,
-        cast("Transaction | None", TRANSACTION_WORDS.get(record.standing)),
+        cast("Transaction | None", TRANSACTION_WORDS.get(record.transaction_status)),
         letter,
         fields=fields_of(record, key, value, letter),
     )

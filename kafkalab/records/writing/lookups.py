@@ -10,7 +10,7 @@ from kafkalab.client.metadata import TopicMetadata
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.reading.logs import INCOMPLETE, NO_LEADER, FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.tracing.originals import Evidence, Match, evidence_of, match_original
 
 GAP_MAX: Final = 100
@@ -66,7 +66,12 @@ def find_copies(client: KafkaClient, target: TopicPartition, wanted: Collection[
     for record in scan:
         if len(found) == len(wanted) or scan.partitions[0].size_bytes > COPY_BYTES_MAX:
             break
-        if record is not None and record.is_data and record.standing is not Standing.ABORTED and (record.key, record.value) in wanted:
+        if (
+            record is not None
+            and record.is_data
+            and record.transaction_status is not TransactionStatus.ABORTED
+            and (record.key, record.value) in wanted
+        ):
             found.setdefault((record.key, record.value), record)
     for reason in scan.problems.values():
         raise PartitionUnavailable(INCOMPLETE.format(partition=target, reason=reason))

@@ -11,7 +11,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 SEARCH_BYTES_MAX: Final = 50_000_000
 """How much of the end of a partition is searched for the latest record of a key."""
@@ -88,9 +88,14 @@ def find_latest(client: KafkaClient, partition: TopicPartition, keys: Collection
         for record in scan:
             if record is None:
                 continue
-            if record.standing is Standing.UNREADABLE:
+            if record.transaction_status is TransactionStatus.UNREADABLE:
                 raise PartitionUnavailable(record.problem)
-            if record.key is not None and record.key in keys and record.is_data and record.standing is not Standing.ABORTED:
+            if (
+                record.key is not None
+                and record.key in keys
+                and record.is_data
+                and record.transaction_status is not TransactionStatus.ABORTED
+            ):
                 found.setdefault(record.key, record)
             if len(found) == len(keys):
                 break

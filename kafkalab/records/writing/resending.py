@@ -15,7 +15,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import PartitionUnavailable
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.tracing.originals import Evidence, evidence_of
 from kafkalab.records.writing.lookups import Candidate, find_candidates, find_copies
 from kafkalab.records.writing.overwrites import Overwrite, compaction_of, find_latest
@@ -316,7 +316,7 @@ def _evidence(resend: Resend, *, unwrap: bool) -> Evidence:
 def _refusal(selected: ListedRecord, name: str, topic: TopicMetadata | None) -> str:
     if not selected.is_data:
         return translatable("Only records written by a producer can be resent.")
-    if selected.standing is Standing.ABORTED:
+    if selected.transaction_status is TransactionStatus.ABORTED:
         return translatable("Its transaction was aborted.")
     if not name:
         return NO_TOPIC

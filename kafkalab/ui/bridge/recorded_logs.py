@@ -11,7 +11,7 @@ from kafkalab.engine.record.batch import BatchHeader, read_header
 from kafkalab.engine.telemetry.events import TopicCreated
 from kafkalab.engine.telemetry.outlines import TRANSACTIONS_REPORTED_MAX, TransactionRange
 from kafkalab.records.reading.query import RecordedBatch, RecordedPartition
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition
 
@@ -79,12 +79,12 @@ def _recorded(partition: Partition, by_offset: dict[int, SeenBatch]) -> Recorded
     aborted = sorted(transaction.first_offset for transaction in ranges if transaction.is_aborted)
     known_from = aborted[-TRANSACTIONS_REPORTED_MAX] if len(aborted) >= TRANSACTIONS_REPORTED_MAX else 0
     known = (batch for batch in kept if not batch.header.is_transactional or batch.header.base_offset >= known_from)
-    batches = tuple(RecordedBatch(batch.header, batch.data, _standing(ranges, batch.header)) for batch in known)
+    batches = tuple(RecordedBatch(batch.header, batch.data, _transaction_status(ranges, batch.header)) for batch in known)
     return RecordedPartition(range(max(partition.log_start_offset, 0), max(partition.high_watermark, 0)), batches)
 
 
-def _standing(transactions: Iterable[TransactionRange], header: BatchHeader) -> Standing:
+def _transaction_status(transactions: Iterable[TransactionRange], header: BatchHeader) -> TransactionStatus:
     for transaction in transactions if header.is_transactional else ():
         if transaction.producer_id == header.producer_id and transaction.first_offset <= header.base_offset < transaction.end_offset:
-            return Standing.ABORTED if transaction.is_aborted else Standing.UNDECIDED
-    return Standing.PLAIN
+            return TransactionStatus.ABORTED if transaction.is_aborted else TransactionStatus.UNDECIDED
+    return TransactionStatus.PLAIN

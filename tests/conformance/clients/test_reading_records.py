@@ -12,7 +12,7 @@ from kafkalab.client.errors import ClientError
 from kafkalab.records.reading.listing import TAIL_ROWS_MAX, Listing
 from kafkalab.records.reading.logs import NO_LEADER
 from kafkalab.records.reading.query import RecordQuery, Start
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.records.sources import topic_source
 from tests.support.clients.sample_records import orders, produce
 from tests.support.timeouts import expire_session
@@ -101,9 +101,15 @@ def test_transactions_and_their_markers_are_distinguished(lab):
         producer.produce("payments", value)
         producer.flush(60)
         end(60)
-    expected = [Standing.ABORTED, Standing.CONTROL, Standing.COMMITTED, Standing.CONTROL, Standing.UNDECIDED]
-    assert [record.standing for record in read(lab, "payments", start=Start.OLDEST)] == expected
-    assert [record.standing for record in read(lab, "payments")] == expected[::-1]
+    expected = [
+        TransactionStatus.ABORTED,
+        TransactionStatus.CONTROL,
+        TransactionStatus.COMMITTED,
+        TransactionStatus.CONTROL,
+        TransactionStatus.UNDECIDED,
+    ]
+    assert [record.transaction_status for record in read(lab, "payments", start=Start.OLDEST)] == expected
+    assert [record.transaction_status for record in read(lab, "payments")] == expected[::-1]
     assert [record.offset for record in read(lab, "payments", filter="key = ABORT or transaction = aborted")] == [1, 0]
     producer.abort_transaction(60)
     wait_for(lambda: [record.value for record in exported(lab, "payments")] == [b"kept"], "an export without the aborted records")

@@ -21,7 +21,7 @@ from kafkalab.records.reading import error_groups
 from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import Filter
 from kafkalab.records.tracing.coverage import ClusterCoverage
 from kafkalab.records.writing.lookups import find_candidate, find_copies
@@ -68,7 +68,7 @@ def audit(client: TieredClient) -> list[int]:
 def trace(client: TieredClient) -> list[int]:
     coverage = ClusterCoverage(client)
     coverage.refresh()
-    wanted = Filter(lambda record: record.standing is not Standing.ABORTED)
+    wanted = Filter(lambda record: record.transaction_status is not TransactionStatus.ABORTED)
     found = [record.offset for key, offsets in coverage.slices() for record in coverage.read(key, offsets, wanted) if record]
     for problem in coverage.problems():
         raise ClientError(problem)
@@ -123,7 +123,10 @@ def test_an_open_transaction_after_a_compacted_gap_is_listed() -> None:
     client.stable_offset = 6
     client.config = {"cleanup.policy": "compact"}
     scan = Scan(FetchedLogs(client, TOPIC), {0: range(8)})
-    assert [(record.offset, record.standing) for record in scan if record] == [(6, Standing.UNDECIDED), (7, Standing.UNDECIDED)]
+    assert [(record.offset, record.transaction_status) for record in scan if record] == [
+        (6, TransactionStatus.UNDECIDED),
+        (7, TransactionStatus.UNDECIDED),
+    ]
     assert scan.partitions[0].compacted == 6
 
 

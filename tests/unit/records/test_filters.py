@@ -15,7 +15,7 @@ from kafkalab.engine.record.control import end_transaction_batch
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.records.reading.batches import Chunk, Fetched
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.records.search.columns import ARRAY_RECORDS_MIN
 from kafkalab.records.search.filters import compile_filter
 from kafkalab.records.search.syntax import FilterError, begun_field, narrowed, quote
@@ -279,7 +279,11 @@ def test_a_damaged_batch_hides_no_match_of_its_group():
     batches[1] = batches[1][:-1] + b"!"
     wanted = compile_filter("size > 5", Decoder("t"), NOW_MS)
     records = Chunk("t", 0, Fetched(b"".join(batches)), 99, None).records(backwards=True, screen=wanted.screen)
-    assert [(record.offset, record.standing) for record in records] == [(2, Standing.PLAIN), (1, Standing.UNREADABLE), (0, Standing.PLAIN)]
+    assert [(record.offset, record.transaction_status) for record in records] == [
+        (2, TransactionStatus.PLAIN),
+        (1, TransactionStatus.UNREADABLE),
+        (0, TransactionStatus.PLAIN),
+    ]
 
 
 @pytest.mark.integration

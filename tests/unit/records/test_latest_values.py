@@ -9,7 +9,7 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading import latest_values
 from kafkalab.records.reading.latest_values import LatestValues
 from kafkalab.records.reading.spool import Spool
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.search.filters import compile_filter
 
 
@@ -38,26 +38,26 @@ def make_table():
         yield lambda where="": Table(stack.enter_context(closing(Spool())), stack.enter_context(closing(Spool())), where)
 
 
-def record(offset, key, value, partition=0, standing=Standing.PLAIN):
-    return ListedRecord("t", partition, offset, 0, key, value, standing=standing)
+def record(offset, key, value, partition=0, transaction_status=TransactionStatus.PLAIN):
+    return ListedRecord("t", partition, offset, 0, key, value, transaction_status=transaction_status)
 
 
 @pytest.mark.parametrize("where", ["", "value = red"])
 @pytest.mark.parametrize("seed", range(10))
 def test_reading_back_while_records_arrive_equals_a_replay_of_the_log(make_table, where, seed):
     random = Random(seed)
-    standings = [Standing.PLAIN, Standing.COMMITTED, Standing.ABORTED, Standing.CONTROL]
+    transaction_statuses = [TransactionStatus.PLAIN, TransactionStatus.COMMITTED, TransactionStatus.ABORTED, TransactionStatus.CONTROL]
     log = [
         record(
             offset,
             b"k%d" % random.randrange(12),
             random.choice([b"red", b"blue", b"", None]),
             random.randrange(3),
-            random.choice(standings),
+            random.choice(transaction_statuses),
         )
         for offset in range(200)
     ]
-    state = {(entry.partition, entry.key): entry for entry in log if entry.standing in standings[:2]}
+    state = {(entry.partition, entry.key): entry for entry in log if entry.transaction_status in transaction_statuses[:2]}
     present = [entry for entry in state.values() if entry.value is not None]
     table = make_table(where)
     older = log[:150]

@@ -11,7 +11,7 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.logs import OutOfRange, PartitionUnavailable
 from kafkalab.records.reading.scan import PartitionScan, Scan
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.records.search.filters import compile_filter
 
 
@@ -82,7 +82,11 @@ def test_a_damaged_batch_is_one_row_between_the_others():
     batches = singles(range(3))
     batches[1] = batches[1][:-2] + b"!\0"
     records = list(filter(None, Scan(MemoryLogs(batches), {0: range(3)})))
-    assert [record.standing for record in records] == [Standing.PLAIN, Standing.UNREADABLE, Standing.PLAIN]
+    assert [record.transaction_status for record in records] == [
+        TransactionStatus.PLAIN,
+        TransactionStatus.UNREADABLE,
+        TransactionStatus.PLAIN,
+    ]
     assert b"corrupt" in records[1].value
 
 

@@ -9,7 +9,7 @@ from kafkalab.client.resets import Target, plan_reset
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.reading.logs import FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 
 COUNTED_OFFSETS_MAX: Final = 10_000
 COUNTED_BYTES_MAX: Final = 20_000_000
@@ -55,7 +55,7 @@ def plan_skip(client: KafkaClient, group: str, partition: TopicPartition, offset
     if offset not in log:
         return Skip(change.old, offset, None)
     at_offset = _read(logs, partition, range(offset, offset + 1))
-    record = next((record for record in at_offset if record.standing is not Standing.CONTROL), None)
+    record = next((record for record in at_offset if record.transaction_status is not TransactionStatus.CONTROL), None)
     earlier, is_exact = _count_records(logs, partition, range(position, offset))
     return Skip(change.old, offset, record, earlier, is_exact)
 
@@ -68,14 +68,14 @@ def _count_records(logs: FetchedLogs, partition: TopicPartition, offsets: range)
     size_bytes = 0
     for record in _read(logs, partition, offsets):
         size_bytes += record.size_bytes
-        if size_bytes > COUNTED_BYTES_MAX or record.standing is Standing.UNREADABLE:
+        if size_bytes > COUNTED_BYTES_MAX or record.transaction_status is TransactionStatus.UNREADABLE:
             return len(offsets), False
         count += _is_delivered(record)
     return count, True
 
 
 def _is_delivered(record: ListedRecord) -> bool:
-    return record.standing not in (Standing.CONTROL, Standing.ABORTED)
+    return record.transaction_status not in (TransactionStatus.CONTROL, TransactionStatus.ABORTED)
 
 
 def _read(logs: FetchedLogs, partition: TopicPartition, offsets: range) -> Iterator[ListedRecord]:

@@ -12,7 +12,7 @@ from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Con
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.times import format_time
 from kafkalab.ui.features.records.field_tree import FieldTree
-from kafkalab.ui.features.records.wording import STANDINGS
+from kafkalab.ui.features.records.wording import WORDS_BY_STATUS
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.services.dead_letters import DeadLetterFacts
 from kafkalab.ui.theme.eliding import fit_name
@@ -48,7 +48,7 @@ class RecordDetail(QWidget):
             fact.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
             facts.addWidget(label(name, "muted"), row, 0)
             facts.addWidget(fact, row, 1)
-        self.standing, self.note = label(wrap=True), label(wrap=True, selectable=True)
+        self.transaction_status, self.note = label(wrap=True), label(wrap=True, selectable=True)
         self.format = ElidedLabel("", "muted", fit_name)
         self.parts, parts = self._choices("segment", tr("Value"), tr("Key"), tr("Headers"), tr("Batch"))
         self.forms, forms = self._choices("quiet", tr("Tree"), tr("Pretty"), tr("Text"), tr("Hex"))
@@ -77,7 +77,7 @@ class RecordDetail(QWidget):
             dead_letter,
             facts,
             parties,
-            self.standing,
+            self.transaction_status,
             parts,
             forms,
             self.note,
@@ -98,11 +98,11 @@ class RecordDetail(QWidget):
         time.setToolTip(visible_lines(str(record.timestamp_ms)))
         sizes = {"key": len(record.key or b""), "value": len(record.value or b""), "headers": record.headers_size_bytes}
         size.set_text(format_bytes(record.size_bytes), tr("key {key} + value {value} + headers {headers} bytes").format(**sizes))
-        standing = STANDINGS.get(record.standing)
-        self.standing.setVisible(standing is not None)
-        if standing is not None:
-            self.standing.setText(f"{standing.glyph} {tr(standing.meaning)}")
-            set_role(self.standing, standing.tone)
+        transaction_status = WORDS_BY_STATUS.get(record.transaction_status)
+        self.transaction_status.setVisible(transaction_status is not None)
+        if transaction_status is not None:
+            self.transaction_status.setText(f"{transaction_status.glyph} {tr(transaction_status.meaning)}")
+            set_role(self.transaction_status, transaction_status.tone)
         self.parts.button(HEADERS).setText(f"{tr('Headers')} {len(record.headers)}")
         self._show_part()
 

@@ -12,10 +12,10 @@ from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
 from kafkalab.records.reading.query import RecordQuery, Start, Status
 from kafkalab.records.reading.shown import ShownCell, ShownRow
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.record_reader import RecordReader, RemoteListing
-from kafkalab.ui.features.records.wording import STANDINGS, other_partitions_text, plain_tip
+from kafkalab.ui.features.records.wording import WORDS_BY_STATUS, other_partitions_text, plain_tip
 from kafkalab.ui.itemmodels.roles import NO_PARENT, Index
 from kafkalab.ui.itemmodels.tables import ColumnLayout
 from kafkalab.ui.language import tr, tr_message, translatable
@@ -210,12 +210,12 @@ class RecordsModel(QAbstractTableModel):
             listing.ask("follow", True)
 
     def _line(self, row: ShownRow) -> Line:
-        is_dim = row.standing in (Standing.ABORTED, Standing.CONTROL)
+        is_dim = row.transaction_status in (TransactionStatus.ABORTED, TransactionStatus.CONTROL)
         tone = "muted" if is_dim else "text"
         value = _runs(row.value, tone)
-        if row.standing > Standing.COMMITTED:
-            standing = STANDINGS[row.standing]
-            value = ((f"{standing.glyph} {tr(standing.word)}  ", standing.tone), *value)
+        if row.transaction_status > TransactionStatus.COMMITTED:
+            transaction_status = WORDS_BY_STATUS[row.transaction_status]
+            value = ((f"{transaction_status.glyph} {tr(transaction_status.word)}  ", transaction_status.tone), *value)
         elif row.problem:
             value = (("▲ ", "warn"), *value)
         when = UNKNOWN if row.timestamp_ms < 0 else format_time(row.timestamp_ms).removeprefix(self._today)

@@ -56,7 +56,7 @@ def record_pane(context: WindowContext, parties: QWidget, *buttons: QWidget) -> 
 
 def _traced(record: ListedRecord) -> TracedRecord:
     epoch = -1 if record.batch is None else record.batch.partition_leader_epoch
-    transaction = cast("Transaction | None", TRANSACTION_WORDS.get(record.standing))
+    transaction = cast("Transaction | None", TRANSACTION_WORDS.get(record.transaction_status))
     return TracedRecord(record.topic, record.partition, record.offset, record.timestamp_ms, epoch, transaction=transaction)
 
 

@@ -4,28 +4,28 @@ from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.records.reading.query import RecordQuery, Start, Status
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.records.times import format_time
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.theme.formats import format_count, format_ms, join_names
 
 
-class StandingWords(NamedTuple):
+class TransactionWords(NamedTuple):
     glyph: str
     word: str
     tone: str
     meaning: str
 
 
-STANDINGS: Final = {
-    Standing.COMMITTED: StandingWords("✓", "", "ok", translatable("This record's transaction was committed.")),
-    Standing.ABORTED: StandingWords(
+WORDS_BY_STATUS: Final = {
+    TransactionStatus.COMMITTED: TransactionWords("✓", "", "ok", translatable("This record's transaction was committed.")),
+    TransactionStatus.ABORTED: TransactionWords(
         "✕",
         translatable("aborted"),
         "error",
         translatable("This record's transaction was aborted. Consumers that use read_committed skip the record."),
     ),
-    Standing.UNDECIDED: StandingWords(
+    TransactionStatus.UNDECIDED: TransactionWords(
         "○",
         translatable("undecided"),
         "warn",
@@ -34,10 +34,10 @@ STANDINGS: Final = {
             "has been committed."
         ),
     ),
-    Standing.CONTROL: StandingWords(
+    TransactionStatus.CONTROL: TransactionWords(
         "●", translatable("control record"), "accent", translatable("Kafka wrote this control record. Consumers do not receive it.")
     ),
-    Standing.UNREADABLE: StandingWords(
+    TransactionStatus.UNREADABLE: TransactionWords(
         "▲", translatable("unreadable batch"), "error", translatable("The batch is corrupt or too large, so its records cannot be read.")
     ),
 }

@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.reading.previews import content_of
 from kafkalab.records.reading.shown import CELL_CHARACTERS, JsonNode
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.ui.language import tr, tr_message
 
 _SIDES: Final[Mapping[str, Side]] = {"key": "key", "value": "value"}
@@ -78,9 +78,16 @@ def _shown(node: FieldNode, decoders: Mapping[str, Decoder]) -> FieldNode:
 
 def _record(node: FieldNode, decoder: Decoder | None) -> FieldNode:
     assert node.record is not None
-    record, standing = node.record, Standing.CONTROL if node.note else Standing.PLAIN
+    record, transaction_status = node.record, TransactionStatus.CONTROL if node.note else TransactionStatus.PLAIN
     listed = ListedRecord(
-        node.topic, -1, record.offset, record.timestamp, record.key, record.value, tuple(record.headers), standing=standing
+        node.topic,
+        -1,
+        record.offset,
+        record.timestamp,
+        record.key,
+        record.value,
+        tuple(record.headers),
+        transaction_status=transaction_status,
     )
     children = []
     for child in node.children:

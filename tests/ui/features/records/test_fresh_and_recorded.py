@@ -7,7 +7,7 @@ from PySide6.QtCore import QSettings
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.app.recordings import Recordings
-from kafkalab.records.record import Standing
+from kafkalab.records.record import TransactionStatus
 from kafkalab.ui.features.recordings.save_dialog import save
 from kafkalab.ui.features.records.model import KEY
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
@@ -84,7 +84,11 @@ def test_a_recording_lists_its_records_up_to_the_shown_moment(qapp, live, tmp_pa
         live.wait(lambda: not opened.feed.is_reading)
         view = opened.window.stage.tab.content()
         live.wait(lambda: keys(view) == ["c", "b", "a"] and not view.records.is_busy)
-        assert [view.records.line(row).row.standing for row in range(3)] == [Standing.COMMITTED, Standing.ABORTED, Standing.PLAIN]
+        assert [view.records.line(row).row.transaction_status for row in range(3)] == [
+            TransactionStatus.COMMITTED,
+            TransactionStatus.ABORTED,
+            TransactionStatus.PLAIN,
+        ]
         assert view.records.status.compacted == 2, "nobody fetched the two transaction markers"
         opened.window.context.player.show(early_ms)
         live.wait(lambda: keys(view) == ["a"])

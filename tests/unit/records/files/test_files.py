@@ -15,7 +15,7 @@ from kafkalab.records.files import formulas
 from kafkalab.records.files.exporting import export_records
 from kafkalab.records.files.importing import ImportOptions, RecordFile, RowLayout
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.writing.producer import NewRecord
 
 AWKWARD = st.text("=+-@'\";,\t\r\n a1\\\u2028\x85\ufeff한", max_size=8)
@@ -66,7 +66,7 @@ def test_an_export_has_the_facts_of_the_batch_and_a_readable_copy(tmp_path):
     batch = build_batch(
         [Record(0, 0, None, None)], base_offset=5, leader_epoch=3, codec=1, producer_id=9, producer_epoch=2, base_sequence=10
     )
-    export(tmp_path / "t.jsonl", [ListedRecord("t", 1, 6, 7, b"k", b"\0\0\0\x2a", (), read_header(batch), Standing.COMMITTED)])
+    export(tmp_path / "t.jsonl", [ListedRecord("t", 1, 6, 7, b"k", b"\0\0\0\x2a", (), read_header(batch), TransactionStatus.COMMITTED)])
     assert json.loads((tmp_path / "t.jsonl").read_text(encoding="utf-8")) == (
         {"topic": "t", "partition": 1, "offset": 6, "timestamp": 7, "timestamp_type": "CreateTime", "key": "k", "headers": []}
         | {"value": "AAAAKg==", "value_encoding": "base64", "value_decoded": 42, "compression": "gzip", "transaction": "committed"}

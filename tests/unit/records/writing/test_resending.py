@@ -13,7 +13,7 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress, automatic, open_format
 from kafkalab.records.formats.registry import registry_at
 from kafkalab.records.reading.logs import FetchedLogs, PartitionUnavailable
-from kafkalab.records.record import ListedRecord, Standing
+from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.writing import overwrites
 from kafkalab.records.writing import resending as module
 from kafkalab.records.writing.resending import Resending
@@ -115,10 +115,10 @@ def test_records_that_cannot_be_resent_say_why_and_do_not_stop_the_others(lab, c
     selected = [
         letter("mixed", 0, 9, group="billing"),
         letter("mixed", 0, 9, group="shipping"),
-        letter("mixed", 0, 10)._replace(standing=Standing.ABORTED),
+        letter("mixed", 0, 10)._replace(transaction_status=TransactionStatus.ABORTED),
         letter("mixed", 0, 11)._replace(headers=OWN_HEADERS),
         letter("mixed", 0, 12)._replace(headers=(("dead-letter-reason", b"bad"),)),
-        letter("mixed", 0, 13)._replace(standing=Standing.CONTROL),
+        letter("mixed", 0, 13)._replace(transaction_status=TransactionStatus.CONTROL),
         letter("missing", 0, 0),
         letter("__consumer_offsets", 0, 0),
         shared("mixed", 5),
