@@ -66,8 +66,8 @@ _UNDONE_WORK: Final = (
     "unacknowledged-at-exit",
     "unread-records",
 )
-_GROUP_UNREST: Final = (*_LACK_OF_PROGRESS, "client-per-task", "never-fetched", "never-left")
-_EVICTION: Final = (*_GROUP_UNREST, *MEMBERSHIP_ERRORS, "never-commits", "rebalance-blocked", "rebalance-loop", "same-offset")
+_UNSTABLE_GROUP: Final = (*_LACK_OF_PROGRESS, "client-per-task", "never-fetched", "never-left")
+_EVICTION: Final = (*_UNSTABLE_GROUP, *MEMBERSHIP_ERRORS, "never-commits", "rebalance-blocked", "rebalance-loop", "same-offset")
 _FENCING: Final = ("PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH", "failed-in-client", "unacknowledged-at-exit")
 
 
@@ -111,10 +111,10 @@ EXPLANATIONS: Final[Mapping[str, Explains]] = {
     "max-poll-interval": Explains(_HALTS_AND_LAG, (*_EVICTION, *_STOPS_AT_RECORD)),
     "missed-heartbeats": Explains(_HALTS_AND_LAG, _EVICTION, at_exit="sequel"),
     "same-instance-id": Explains(
-        _HALTS_AND_LAG, (*_GROUP_UNREST, *_STOPS_AT_RECORD, "FENCED_INSTANCE_ID", "UNRELEASED_INSTANCE_ID", "rebalance-loop")
+        _HALTS_AND_LAG, (*_UNSTABLE_GROUP, *_STOPS_AT_RECORD, "FENCED_INSTANCE_ID", "UNRELEASED_INSTANCE_ID", "rebalance-loop")
     ),
     "different-subscriptions": Explains(_HALTS_AND_LAG, ("group-id-reused", "never-fetched")),
-    "rebalance-loop": Explains(_HALTS_AND_LAG, _GROUP_UNREST),
+    "rebalance-loop": Explains(_HALTS_AND_LAG, _UNSTABLE_GROUP),
     # Findings that describe a state, and give no cause
     "stopped-consuming": Explains(
         _HALTS, ("crash-skips-record", "falling-behind", "never-commits", "no-progress", "quits-after-batch"), guesses_cause=True

@@ -24,7 +24,7 @@ def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], No
         if not text or text.startswith("#"):
             continue
         try:
-            result = _carry_out(cluster, line.strip())
+            result = _execute(cluster, line.strip())
         except (ValueError, HostError) as e:
             # A person reads a terminal, and gets the same message as in the app. Anything else may be parsed by a script.
             answer(f"ERROR {text}: {e if sys.stdout.isatty() else _legacy_wording(str(e))}")
@@ -45,7 +45,7 @@ def _legacy_wording(message: str) -> str:
     return template.format(**values)
 
 
-def _carry_out(cluster: LocalCluster, text: str) -> str:
+def _execute(cluster: LocalCluster, text: str) -> str:
     verb, *topics = text.split()
     if verb == "ledger":
         if len(topics) != 1:

@@ -146,7 +146,7 @@ class ClusterMigration:
                 self._start_stopped_nodes()
                 self._wait_until_stable(timeout)
             while (move := choose(self._modes)) is not None:
-                self._carry_out(move)
+                self._execute(move)
                 self._wait_until_stable(timeout)
                 # Restart all controllers without pausing, even in single-step mode. There is nothing to observe between these restarts, and
                 # rollback is no longer possible.
@@ -171,7 +171,7 @@ class ClusterMigration:
 
     # --- moves -----------------------------------------------------------------------------------
 
-    def _carry_out(self, move: MigrationMove) -> None:
+    def _execute(self, move: MigrationMove) -> None:
         self._move = move
         self._hub.emit(MigrationStepBegan(at_ms=wall_ms(), node_id=-1, step=move.step, node_ids=move.node_ids))
         self.report()

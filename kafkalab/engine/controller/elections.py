@@ -11,7 +11,7 @@ from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.controller.levels import metadata_version_of
-from kafkalab.engine.controller.partition_change import AS_IT_IS, Circumstances, Election, PartitionTarget, partition_change
+from kafkalab.engine.controller.partition_change import AS_IT_IS, Election, PartitionChangeContext, PartitionTarget, partition_change
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataImage, PartitionRegistration, TopicImage
 from kafkalab.engine.protocol.metadata_records import (
     DIRECTORY_MIGRATING,
@@ -125,7 +125,7 @@ class PartitionElections:
         :param min_isr: the topic's effective min.insync.replicas, if the caller has already computed it.
         """
         partition = topic.partitions[partition_id]
-        given = Circumstances(
+        given = PartitionChangeContext(
             is_acceptable=self.may_lead(partition) if is_acceptable is None else is_acceptable,
             min_isr=self.min_isr(topic) if min_isr is None else min_isr,
             elr_enabled=self.elr_enabled,

@@ -44,7 +44,7 @@ class Election(Enum):
     """Like ONLINE, but as a last resort, elect a replica that may be missing committed records."""
 
 
-class Circumstances(NamedTuple):
+class PartitionChangeContext(NamedTuple):
     """The cluster state that affects a partition change.
 
     This class and PartitionTarget are named tuples because those are cheap to create, and a failover creates thousands of them.
@@ -106,7 +106,7 @@ def partition_change(
     topic_id: uuid.UUID,
     partition_id: int,
     partition: PartitionRegistration,
-    given: Circumstances,
+    given: PartitionChangeContext,
     target: PartitionTarget = AS_IT_IS,
     election: Election = Election.ONLINE,
 ) -> PartitionChangeRecord | None:
@@ -117,7 +117,9 @@ def partition_change(
 class _Change:
     """Computes a single partition change."""
 
-    def __init__(self, partition: PartitionRegistration, given: Circumstances, target: PartitionTarget, election: Election) -> None:
+    def __init__(
+        self, partition: PartitionRegistration, given: PartitionChangeContext, target: PartitionTarget, election: Election
+    ) -> None:
         self._partition = partition
         self._given = given
         self._target = target

@@ -11,7 +11,7 @@ from kafkalab.simulator.world.cluster import BROKER_PORT
 from kafkalab.simulator.world.network import SimTransport
 
 
-class _Parcel(NamedTuple):
+class _QueuedFrame(NamedTuple):
     frame: Frame
     message: Message | None
     """None for background traffic."""
@@ -23,9 +23,9 @@ class Gate:
     def __init__(self) -> None:
         self.held_cargo: Collection[Cargo] = ()
         self._unfinished: dict[SimTransport, bytes] = {}
-        self._requests: dict[tuple[SimTransport, int], _Parcel] = {}
+        self._requests: dict[tuple[SimTransport, int], _QueuedFrame] = {}
         """The requests without a response, by the client's end and correlation id."""
-        self._queues: dict[SimTransport, deque[_Parcel]] = {}
+        self._queues: dict[SimTransport, deque[_QueuedFrame]] = {}
 
     def take(self, sender: SimTransport, data: bytes) -> None:
         """Receive what a process writes to a connection."""
@@ -42,7 +42,7 @@ class Gate:
 
     def queues(self) -> tuple[tuple[Message, ...], ...]:
         """Return the waiting messages of each connection and direction."""
-        queues = (tuple(parcel.message for parcel in queue if parcel.message) for queue in self._open_queues().values())
+        queues = (tuple(queued.message for queued in queue if queued.message) for queue in self._open_queues().values())
         return tuple(sorted(queues))
 
     def frames(self) -> dict[Message, Frame]:
@@ -66,29 +66,29 @@ class Gate:
     def _sender_of(self, message: Message) -> SimTransport:
         return next(sender for sender, queue in self._open_queues().items() if queue[0].message == message)
 
-    def _open_queues(self) -> dict[SimTransport, deque[_Parcel]]:
+    def _open_queues(self) -> dict[SimTransport, deque[_QueuedFrame]]:
         return {sender: queue for sender, queue in self._queues.items() if not sender.is_over and not sender.peer.is_over}
 
-    def _pass_or_hold(self, sender: SimTransport, parcel: _Parcel) -> None:
-        if parcel.message is not None and parcel.message.cargo in self.held_cargo:
-            self._queues.setdefault(sender, deque()).append(parcel)
+    def _pass_or_hold(self, sender: SimTransport, queued: _QueuedFrame) -> None:
+        if queued.message is not None and queued.message.cargo in self.held_cargo:
+            self._queues.setdefault(sender, deque()).append(queued)
         elif sender in self._queues:
-            self._queues[sender].append(_Parcel(parcel.frame, None))
+            self._queues[sender].append(_QueuedFrame(queued.frame, None))
         else:
-            sender.transmit(parcel.frame.data)
+            sender.transmit(queued.frame.data)
 
-    def _read_request(self, sender: SimTransport, data: bytes) -> _Parcel:
+    def _read_request(self, sender: SimTransport, data: bytes) -> _QueuedFrame:
         header = codec.read_request_header(data, SIZE_BYTES)
         frame = Frame(data, header.api_key, header.version, is_request=True)
-        parcel = _Parcel(frame, request_message(frame, sender.peer.loop.party))
-        self._requests[sender, header.correlation_id] = parcel
-        return parcel
+        queued = _QueuedFrame(frame, request_message(frame, sender.peer.loop.party))
+        self._requests[sender, header.correlation_id] = queued
+        return queued
 
-    def _read_response(self, sender: SimTransport, data: bytes) -> _Parcel:
+    def _read_response(self, sender: SimTransport, data: bytes) -> _QueuedFrame:
         correlation_id = int.from_bytes(data[SIZE_BYTES : 2 * SIZE_BYTES], "big")
         request = self._requests.pop((sender.peer, correlation_id))
         frame = request.frame._replace(data=data, is_request=False)
-        return _Parcel(frame, response_message(frame, request.message, sender.loop.party, sender.peer.loop.party))
+        return _QueuedFrame(frame, response_message(frame, request.message, sender.loop.party, sender.peer.loop.party))
 
 
 def _is_broker_end(transport: SimTransport) -> bool:

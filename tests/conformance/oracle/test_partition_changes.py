@@ -15,7 +15,7 @@ from typing import Final
 
 import pytest
 
-from kafkalab.engine.controller.partition_change import Circumstances, Election, PartitionTarget, partition_change
+from kafkalab.engine.controller.partition_change import Election, PartitionChangeContext, PartitionTarget, partition_change
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.metadata_records import DIRECTORY_UNASSIGNED, NO_LEADER
 from tests.support.apache import apache_kafka
@@ -63,7 +63,7 @@ class Case:
         return " ".join(fields)
 
     def answer(self) -> str:
-        given = Circumstances(
+        given = PartitionChangeContext(
             is_acceptable=lambda broker_id: broker_id in self.alive,
             min_isr=self.min_isr,
             elr_enabled=self.elr_enabled,

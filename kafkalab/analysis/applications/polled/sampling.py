@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from kafkalab.analysis.applications.consumers import REBALANCING, framework_commit_ms
 from kafkalab.analysis.applications.faults import RECOVERY_MS
 from kafkalab.analysis.applications.pace import Clock, LagSample
-from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, Unrest
+from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, UnstablePeriod
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.trend import LagBounds
 from kafkalab.engine.telemetry.group_statuses import Rewind
@@ -224,14 +224,14 @@ class Sampling:
         group.member_ids = frozenset(member.member_id for member in self._sample.level.members)
         self._note_replacement()
         if not group.member_ids:
-            group.unrest = None
+            group.unstable_period = None
         elif self._is_rebalancing or (before and before != group.member_ids):
-            if group.unrest is not None or not self._is_disturbed:
-                group.unrest = group.unrest or Unrest(group.members_ms, group.members_ms)
-                group.unrest.last_ms = group.members_ms
-                group.unrest.rebalances_seen += self._is_rebalancing and not self._is_disturbed
-        elif group.unrest is not None and group.members_ms - group.unrest.last_ms >= RECOVERY_MS:
-            group.unrest = None
+            if group.unstable_period is not None or not self._is_disturbed:
+                group.unstable_period = group.unstable_period or UnstablePeriod(group.members_ms, group.members_ms)
+                group.unstable_period.last_ms = group.members_ms
+                group.unstable_period.rebalances_seen += self._is_rebalancing and not self._is_disturbed
+        elif group.unstable_period is not None and group.members_ms - group.unstable_period.last_ms >= RECOVERY_MS:
+            group.unstable_period = None
 
     def _note_replacement(self) -> None:
         group = self._group

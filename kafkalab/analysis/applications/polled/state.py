@@ -122,7 +122,7 @@ class PolledTopic:
 
 
 @dataclass(slots=True)
-class Unrest:
+class UnstablePeriod:
     """A period in which a group has not stayed stable."""
 
     since_ms: float
@@ -152,7 +152,7 @@ class PolledGroup:
     """Whether it has been seen at the very end of a partition. A group that commits one record too few never is."""
     moved_ms: float = -math.inf
     """When it last got a new coordinator."""
-    unrest: Unrest | None = None
+    unstable_period: UnstablePeriod | None = None
     rewind: Rewind | None = None
 
     def has_left(self, topic: PolledTopic) -> bool:

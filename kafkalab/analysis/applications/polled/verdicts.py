@@ -16,7 +16,7 @@ from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus
 OLD_RECORD_MS: Final = 60_000
 """A record that is this old at the first look gives a first answer."""
 ABANDONED_MS: Final = 24 * 3_600_000
-UNREST_MS_MIN: Final = 60_000
+UNSTABLE_MS_MIN: Final = 60_000
 """How long a group may keep rebalancing. It is longer than the default session timeout, for which a rebalance can wait."""
 REBALANCES_SEEN_MIN: Final = 3
 _OK: Final = GroupStatus()
@@ -73,7 +73,7 @@ def late_after_ms(group: PolledGroup, topic: PolledTopic, pace: TopicPace) -> fl
 
 def needs_members(group: PolledGroup) -> bool:
     """Whether the verdict depends on members that may have changed since they were read."""
-    if group.unrest is not None:
+    if group.unstable_period is not None:
         return group.read_ms - group.members_ms >= LATE_MS_MIN
     places = (place for topic in group.topics.values() for place in topic.places.values())
     late = (place for place in places if place.wait is not None and place.wait.is_late)
@@ -167,14 +167,18 @@ class _TopicJudge:
         return GroupStatus(doubt=self._doubt_of_ok())
 
     def _rebalance(self) -> GroupStatus | None:
-        unrest = self._group.unrest
-        if unrest is None or unrest.rebalances_seen < REBALANCES_SEEN_MIN or unrest.last_ms - unrest.since_ms < UNREST_MS_MIN:
+        unstable_period = self._group.unstable_period
+        if (
+            unstable_period is None
+            or unstable_period.rebalances_seen < REBALANCES_SEEN_MIN
+            or unstable_period.last_ms - unstable_period.since_ms < UNSTABLE_MS_MIN
+        ):
             return None
-        limit_ms = max(UNREST_MS_MIN, self._pace.rhythm.patience_ms, PATIENCE_FACTOR_MIN * self._group.commit_ms_min)
+        limit_ms = max(UNSTABLE_MS_MIN, self._pace.rhythm.patience_ms, PATIENCE_FACTOR_MIN * self._group.commit_ms_min)
         if halted := [place for place in self._waiting if self._now_ms - place.since_ms >= limit_ms]:
             status = self._at(halted, "rebalancing", "")
-            return replace(status, seen_since_ms=unrest.since_ms, began_earlier=False)
-        return GroupStatus(status="rebalancing", doubt=_MAY_BE_DEPLOYING, seen_since_ms=unrest.since_ms)
+            return replace(status, seen_since_ms=unstable_period.since_ms, began_earlier=False)
+        return GroupStatus(status="rebalancing", doubt=_MAY_BE_DEPLOYING, seen_since_ms=unstable_period.since_ms)
 
     def _stall(self) -> GroupStatus | None:
         late = [place for place in self._waiting if place.wait is not None and place.wait.is_late]

@@ -44,7 +44,7 @@ class Chart(NamedTuple):
     lanes: list[Lane]
 
 
-class _Tenure(NamedTuple):
+class _AssignmentPeriod(NamedTuple):
     """A period in which a partition was assigned to a member."""
 
     start_ms: float
@@ -110,8 +110,8 @@ def chart_of(rebalance: Rebalance, known_names: Mapping[str, str]) -> Chart:
         # A static member returns with a new member id. Name both after the instance id, to show that they are the same member.
         static = rebalance.away_since_ms.keys() | (names.keys() - rebalance.before.keys())
         names |= {member_id: name for member_id, name in _names_in(rebalance, {}).items() if member_id in static}
-    tenures = sorted(_tenures(rebalance, names).items())
-    lanes = [Lane(f"{topic}-{number}", _ownership(held, rebalance.began_ms)) for (topic, number), held in tenures]
+    periods = sorted(_assignment_periods(rebalance, names).items())
+    lanes = [Lane(f"{topic}-{number}", _ownership(held, rebalance.began_ms)) for (topic, number), held in periods]
     titles = {
         "": tr("Rebalance"),
         "eager": tr("Eager rebalance"),
@@ -135,11 +135,11 @@ def _summary(lanes: Sequence[Lane]) -> str:
     return tr("{paused} of {total} partitions paused").format(paused=paused, total=len(read))
 
 
-def _tenures(rebalance: Rebalance, names: Mapping[str, str]) -> dict[Partition, list[_Tenure]]:
+def _assignment_periods(rebalance: Rebalance, names: Mapping[str, str]) -> dict[Partition, list[_AssignmentPeriod]]:
     histories: defaultdict[str, list[tuple[float, MemberStep]]] = defaultdict(list)
     for at_ms, step in (*((-inf, step) for step in rebalance.before.values()), *rebalance.steps):
         histories[step.member_id].append((at_ms, step))
-    tenures: defaultdict[Partition, list[_Tenure]] = defaultdict(list)
+    periods: defaultdict[Partition, list[_AssignmentPeriod]] = defaultdict(list)
     for member_id, history in histories.items():
         name = names[member_id]
         if member_id in rebalance.away_since_ms:
@@ -149,19 +149,19 @@ def _tenures(rebalance: Rebalance, names: Mapping[str, str]) -> dict[Partition, 
             absence = tr("no heartbeat from {member}").format(member=name)
         for (start_ms, step), end_ms in zip(history, [*(at_ms for at_ms, _ in history[1:]), inf], strict=True):
             last_ms = min(max(start_ms, absent_ms), end_ms)
-            parts = (_Tenure(start_ms, last_ms, name), _Tenure(last_ms, end_ms, name, absence))
+            parts = (_AssignmentPeriod(start_ms, last_ms, name), _AssignmentPeriod(last_ms, end_ms, name, absence))
             for partition in step.owned:
-                tenures[partition] += [part for part in parts if part.start_ms < part.end_ms]
-    return {partition: held for partition, held in tenures.items() if held}
+                periods[partition] += [part for part in parts if part.start_ms < part.end_ms]
+    return {partition: held for partition, held in periods.items() if held}
 
 
-def _ownership(tenures: Sequence[_Tenure], began_ms: float) -> list[Span]:
+def _ownership(periods: Sequence[_AssignmentPeriod], began_ms: float) -> list[Span]:
     """Divide a partition's lane at each change of owner. In a share group, a partition can have several owners at once."""
-    times = {began_ms, inf, *(at_ms for tenure in tenures for at_ms in (tenure.start_ms, tenure.end_ms))}
+    times = {began_ms, inf, *(at_ms for period in periods for at_ms in (period.start_ms, period.end_ms))}
     pieces = []
     for start_ms, end_ms in pairwise(sorted(times)):
-        current = [tenure for tenure in tenures if tenure.start_ms <= start_ms < tenure.end_ms]
-        if owners := sorted(tenure.name for tenure in current if not tenure.absence):
+        current = [period for period in periods if period.start_ms <= start_ms < period.end_ms]
+        if owners := sorted(period.name for period in current if not period.absence):
             pieces.append(Span("owned", start_ms, end_ms, join_names(owners)))
         else:
             pieces.append(Span("unowned", start_ms, end_ms, current[0].absence if current else tr("no owner")))

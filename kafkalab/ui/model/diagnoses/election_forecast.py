@@ -50,7 +50,7 @@ def leader_after(topic: Topic, partition: Partition, nodes: Mapping[int, Node], 
 def _elected(start: _Start, steps: tuple[Step, ...]) -> int:
     """Cached, because thousands of partitions share a few states."""
     # Import the metadata records lazily, because they would slow down the app's startup.
-    from kafkalab.engine.controller.partition_change import Circumstances, Election, PartitionTarget, partition_change
+    from kafkalab.engine.controller.partition_change import Election, PartitionChangeContext, PartitionTarget, partition_change
     from kafkalab.engine.metadata.registrations import PartitionRegistration
 
     state = PartitionRegistration(
@@ -58,7 +58,7 @@ def _elected(start: _Start, steps: tuple[Step, ...]) -> int:
     )
     active = set(start.active)
     # Eligible leader replicas change the outcome only in states that cannot arise without them.
-    given = Circumstances(active.__contains__, start.min_isr, elr_enabled=bool(start.elr or not start.isr))
+    given = PartitionChangeContext(active.__contains__, start.min_isr, elr_enabled=bool(start.elr or not start.isr))
     election = Election.UNCLEAN if start.allows_unclean_election else Election.ONLINE
     for broker_id, kind in steps:
         if kind == "unfenced":

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.controller.partition_change import Circumstances, PartitionTarget, partition_change
+from kafkalab.engine.controller.partition_change import PartitionChangeContext, PartitionTarget, partition_change
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.metadata_records import LEADER_UNCHANGED
@@ -66,7 +66,7 @@ def test_cordoned_directories() -> None:
 def test_an_isr_shrink_bumps_the_leader_epoch_in_older_metadata_versions(level: int, raises: bool) -> None:
     """KAFKA-15021."""
     partition = PartitionRegistration(replicas=(1, 2, 3), isr=(1, 2, 3), leader=1, leader_epoch=4, partition_epoch=9)
-    given = Circumstances(is_acceptable=lambda _: True, metadata_version=level)
+    given = PartitionChangeContext(is_acceptable=lambda _: True, metadata_version=level)
 
     def leader_after(isr: tuple[int, ...], before: PartitionRegistration) -> Any:
         record = partition_change(DIRECTORY, 0, before, given, PartitionTarget(isr=isr))

@@ -7,7 +7,14 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.controller.partition_change import Circumstances, Election, PartitionTarget, completed, election_kind, partition_change
+from kafkalab.engine.controller.partition_change import (
+    Election,
+    PartitionChangeContext,
+    PartitionTarget,
+    completed,
+    election_kind,
+    partition_change,
+)
 from kafkalab.engine.metadata.image import PartitionRegistration
 from kafkalab.engine.protocol.metadata_records import LEADER_UNCHANGED, NO_LEADER, PartitionChangeRecord
 
@@ -29,7 +36,7 @@ def change(
     election: Election = Election.ONLINE,
     **target: Any,
 ) -> PartitionChangeRecord | None:
-    given = Circumstances(
+    given = PartitionChangeContext(
         is_acceptable=lambda broker_id: broker_id in alive,
         min_isr=min_isr,
         elr_enabled=elr,
