@@ -13,10 +13,10 @@ from kafkalab.engine.common.texts import abridged
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.runs import KILLED_STATUS
 
 MESSAGE_LENGTH_MAX: Final = 200
 RANGES_TOLD_MAX: Final = 3
-_KILLED: Final = 128 + 9
 _NO_OFFSET: Final = "Where the group has no offset, auto.offset.reset decides whether a restart reads these records again or skips them."
 
 
@@ -61,7 +61,7 @@ def kill_lines(summary: ApplicationSummary) -> list[str]:
     """Say what a restart skips after a signal has ended the process. It has then printed no exception, and no finding blames it."""
     status = last_exit_status(summary)
     is_by_signal = status is not None and status >= FAILURE_STATUSES.stop
-    if not (status == _KILLED or (is_by_signal and summary.has_abandoned_group)):
+    if not (status == KILLED_STATUS or (is_by_signal and summary.has_abandoned_group)):
         return []
     partitions = ((reads.topic, each) for reads in summary.reads for each in reads.partitions if each.first_offset >= 0)
     received = [OffsetRange(topic, each.partition, each.first_offset, each.position) for topic, each in partitions]

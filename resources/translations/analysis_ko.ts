@@ -100,14 +100,6 @@
       <translation>출력을 읽지 않음</translation>
     </message>
     <message>
-      <source>running</source>
-      <translation>실행 중</translation>
-    </message>
-    <message>
-      <source>stopped by the user</source>
-      <translation>사용자가 중지함</translation>
-    </message>
-    <message>
       <source>has not connected</source>
       <translation>연결한 적 없음</translation>
     </message>
@@ -134,18 +126,6 @@
     <message>
       <source>disconnected</source>
       <translation>연결 끊김</translation>
-    </message>
-    <message>
-      <source>exited</source>
-      <translation>종료됨</translation>
-    </message>
-    <message>
-      <source>exited with {status} (SIGKILL)</source>
-      <translation>종료 코드 {status} (SIGKILL)</translation>
-    </message>
-    <message>
-      <source>exited with {status}</source>
-      <translation>종료 코드 {status}(으)로 종료됨</translation>
     </message>
     <message>
       <source>see its groups</source>
@@ -4196,6 +4176,37 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/analysis/run_states.py</name>
+    <message>
+      <source>running</source>
+      <translation>실행 중</translation>
+    </message>
+    <message>
+      <source>stopped by the user</source>
+      <translation>사용자가 중지함</translation>
+    </message>
+    <message>
+      <source>exited</source>
+      <translation>종료됨</translation>
+    </message>
+    <message>
+      <source>exited with {status}</source>
+      <translation>종료 코드 {status}(으)로 종료됨</translation>
+    </message>
+    <message>
+      <source>exited with {status} (SIGKILL)</source>
+      <translation>종료 코드 {status} (SIGKILL)</translation>
+    </message>
+    <message>
+      <source>started</source>
+      <translation>시작됨</translation>
+    </message>
+    <message>
+      <source>exited with status {status}</source>
+      <translation>종료 코드 {status}(으)로 종료됨</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/analysis/stepping/wording.py</name>
     <message>
       <source>{app} reads in share group {group}, which cannot be stepped: the broker decides who gets a record.</source>
@@ -4280,10 +4291,6 @@
     <message>
       <source>was stopped</source>
       <translation>중지됨</translation>
-    </message>
-    <message>
-      <source>exited with {status}</source>
-      <translation>종료 코드 {status}(으)로 종료됨</translation>
     </message>
   </context>
   <context>

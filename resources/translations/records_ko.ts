@@ -1474,6 +1474,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/stepping/scope.py</name>
+    <message>
+      <source>Share group {group} is not stepped: the broker decides who gets a record.</source>
+      <translation>공유 그룹 {group}은(는) 단계 실행되지 않습니다. 레코드를 받을 멤버는 브로커가 정합니다.</translation>
+    </message>
+    <message>
+      <source>{application} is also in group {group}, and receives the records of its partitions without steps.</source>
+      <translation>{application}도 그룹 {group}에 있으며, 자기 파티션의 레코드를 단계 없이 받습니다.</translation>
+    </message>
+    <message>
+      <source>{topic} is not stepped, because its name says that it restores state.</source>
+      <translation>{topic}은(는) 이름으로 보아 상태 복원용이므로 단계 실행하지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/stepping/stepper.py</name>
     <message>
       <source>The cluster is stopping.</source>
@@ -1506,21 +1521,6 @@
     <message>
       <source>Offset {offset} of {partition} is not among the next {count} records of {app}. To go further, use continue-stepping.</source>
       <translation>{partition}의 오프셋 {offset}은(는) {app}의 다음 레코드 {count}개에 없습니다. 더 진행하려면 continue-stepping을 사용하세요.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/records/stepping/surroundings.py</name>
-    <message>
-      <source>Share group {group} is not stepped: the broker decides who gets a record.</source>
-      <translation>공유 그룹 {group}은(는) 단계 실행되지 않습니다. 레코드를 받을 멤버는 브로커가 정합니다.</translation>
-    </message>
-    <message>
-      <source>{application} is also in group {group}, and receives the records of its partitions without steps.</source>
-      <translation>{application}도 그룹 {group}에 있으며, 자기 파티션의 레코드를 단계 없이 받습니다.</translation>
-    </message>
-    <message>
-      <source>{topic} is not stepped, because its name says that it restores state.</source>
-      <translation>{topic}은(는) 이름으로 보아 상태 복원용이므로 단계 실행하지 않습니다.</translation>
     </message>
   </context>
   <context>

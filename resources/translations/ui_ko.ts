@@ -3667,24 +3667,8 @@
   <context>
     <name>kafkalab/ui/model/listings/output.py</name>
     <message>
-      <source>started</source>
-      <translation>시작됨</translation>
-    </message>
-    <message>
-      <source>stopped by the user</source>
-      <translation>사용자가 중지함</translation>
-    </message>
-    <message>
-      <source>exited</source>
-      <translation>종료됨</translation>
-    </message>
-    <message>
       <source>{size} of output left out</source>
       <translation>출력 {size} 생략됨</translation>
-    </message>
-    <message>
-      <source>exited with status {status}</source>
-      <translation>종료 코드 {status}(으)로 종료됨</translation>
     </message>
   </context>
   <context>
