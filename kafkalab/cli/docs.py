@@ -47,7 +47,7 @@ def docs(
 
 def find_pages(topic: str, texts: Mapping[str, str]) -> list[str]:
     """Return the page that a topic names, or else the pages that mention it most often."""
-    from kafkalab.compat.manual_pages import current_place
+    from kafkalab.engine.common.manual_pages import current_place
 
     topic = topic.lower().partition("#")[0].removesuffix(".md").strip()
     name = "-".join(topic.split())

@@ -9,7 +9,6 @@ from functools import lru_cache
 from ipaddress import ip_address
 from typing import Final, Literal, NamedTuple, get_args
 
-from kafkalab.compat.recordings import RECORDED_APPLICATIONS
 from kafkalab.engine.telemetry.frameworks import UUID_PATTERN, application_id_of, connector_of, instance_of
 
 UNNAMED: Final = "unnamed client"
@@ -217,9 +216,20 @@ def fallback_name(client_id: str) -> str:
     return framework_name(client_id) or instance_of(client_id) or generated or client_id.strip() or UNNAMED
 
 
+_RECORDED_APPLICATIONS: Final = {
+    "demo-producer": "demo-shop",
+    "demo-consumer-1": "demo-billing",
+    "demo-consumer-2": "demo-billing",
+    "demo-consumer-3": "demo-billing",
+    "demo-consumer-4": "demo-billing",
+    "demo-reader": "demo-analytics",
+}
+"""The applications of release 0.2's demo clients, keyed by client id. That release recorded no application names."""
+
+
 def recorded_name(client_id: str) -> str:
     """Name the application in data that has only a client id, as the recordings of release 0.2 do."""
-    return RECORDED_APPLICATIONS.get(client_id) or fallback_name(client_id)
+    return _RECORDED_APPLICATIONS.get(client_id) or fallback_name(client_id)
 
 
 def remote_name(client_id: str, address: str, software_name: str = "") -> str:

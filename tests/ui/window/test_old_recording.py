@@ -10,12 +10,12 @@ from pytestqt.qtbot import QtBot
 from kafkalab.analysis.recording.about import SavedView
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.app.recording_window import RecordingWindow
-from kafkalab.compat.views import OLD_ACTION_IDS
 from kafkalab.ui.features.failover.election_view import ElectionView
 from kafkalab.ui.features.flow.controls import PRESS
 from kafkalab.ui.features.recordings.saved_view import show_view
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.election_steps import Happening
+from kafkalab.ui.shell.parts.shortcuts import OLD_ACTION_IDS
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.shell.services.log import show_log

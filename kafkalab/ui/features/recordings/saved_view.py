@@ -1,9 +1,9 @@
 """Notes the page and the moment that a window shows, and returns to that page when the recording is opened."""
 
 from kafkalab.analysis.recording.about import SavedView
-from kafkalab.compat.views import successor_of
 from kafkalab.ui.model.core.links import TRACE, Link
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.frame.successors import successor_of
 from kafkalab.ui.shell.services.requests import DENIED, show_requests
 
 

@@ -8,7 +8,6 @@ from PySide6.QtCore import QByteArray, QObject, QSize, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QInputDialog, QMenu
 
-from kafkalab.compat.views import successor_of
 from kafkalab.ui.bridge.expectations.expectation import ANY_STATE, Expectation
 from kafkalab.ui.bridge.expectations.subjects import Observed
 from kafkalab.ui.bridge.saved_items import LAYOUTS, encoded_layout
@@ -16,6 +15,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import TRACE
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.frame.docks import SIDEBAR, TIMELINE, Docks
+from kafkalab.ui.shell.frame.successors import successor_of
 from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS, CLUSTER, FLOW, NODE
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.actions import Action

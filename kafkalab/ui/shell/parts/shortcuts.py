@@ -1,12 +1,32 @@
 """User-defined keyboard shortcuts."""
 
+from typing import Final
+
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QWidget
 
-from kafkalab.compat.views import OLD_ACTION_IDS
 from kafkalab.ui.bridge.saved_items import SavedItems
 from kafkalab.ui.widgets.actions import Action, ActionRegistry
+
+OLD_ACTION_IDS: Final = {
+    "go.flow": ("go.cluster",),
+    "go.flow.flow": ("go.cluster.flow",),
+    "go.findings.all": ("go.clients.errors",),
+    "go.access": ("go.access.refusals", "go.cluster.refusals"),
+    "go.cluster.acls": ("go.access.acls",),
+    "go.cluster.main": ("go.cluster.details",),
+    "go.topic.partitions": ("go.topic.replicas",),
+    "go.topic.settings": ("go.topic.details",),
+    "go.client.summary": ("go.groups.offsets", "go.client.offsets", "go.clients.summary"),
+    "go.client.requests": ("go.clients.requests",),
+    "go.client.rebalances": ("go.groups.rebalances",),
+    "go.client.in_flight": ("go.groups.in_flight",),
+    "go.client.topology": ("go.groups.topology",),
+    "go.trace.records": ("go.groups.ledger", "go.client.ledger", "go.topic.ledger"),
+    "go.faults.all": ("go.held.all", "go.rules.all"),
+}
+"""The former ids of each action. If several have a saved shortcut, the last one applies."""
 
 
 class Shortcuts(QObject):

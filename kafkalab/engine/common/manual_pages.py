@@ -1,4 +1,4 @@
-"""The manual pages that were renamed or merged after a release, so that help links to them keep working."""
+"""The manual pages that were renamed or merged after a release, so that the links in lesson files and bookmarks keep working."""
 
 from collections.abc import Mapping
 from typing import Final

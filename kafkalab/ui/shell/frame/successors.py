@@ -1,4 +1,4 @@
-"""The successors of the pages and tabs that earlier releases named in saved windows, recordings and shortcuts."""
+"""The successors of the pages and tabs that earlier releases named in saved windows and recordings."""
 
 from typing import Final
 
@@ -22,25 +22,6 @@ _SUCCESSORS: Final = {
     ("Held", ""): ("Faults", "all"),
 }
 """An empty tab stands for all tabs of its page."""
-
-OLD_ACTION_IDS: Final = {
-    "go.flow": ("go.cluster",),
-    "go.flow.flow": ("go.cluster.flow",),
-    "go.findings.all": ("go.clients.errors",),
-    "go.access": ("go.access.refusals", "go.cluster.refusals"),
-    "go.cluster.acls": ("go.access.acls",),
-    "go.cluster.main": ("go.cluster.details",),
-    "go.topic.partitions": ("go.topic.replicas",),
-    "go.topic.settings": ("go.topic.details",),
-    "go.client.summary": ("go.groups.offsets", "go.client.offsets", "go.clients.summary"),
-    "go.client.requests": ("go.clients.requests",),
-    "go.client.rebalances": ("go.groups.rebalances",),
-    "go.client.in_flight": ("go.groups.in_flight",),
-    "go.client.topology": ("go.groups.topology",),
-    "go.trace.records": ("go.groups.ledger", "go.client.ledger", "go.topic.ledger"),
-    "go.faults.all": ("go.held.all", "go.rules.all"),
-}
-"""The former ids of each action. If several have a saved shortcut, the last one applies."""
 
 
 def successor_of(page: str, tab: str) -> tuple[str, str]:
