@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 if sys.version_info < (3, 14):  # noqa: UP036
     raise ImportError(f"KafkaLab requires Python 3.14 or newer, but {sys.executable} is older. Install it in a new virtual environment.")
 
-from kafkalab.compat.modules import MovedModuleImporter
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:
@@ -30,9 +29,7 @@ if TYPE_CHECKING:
         FilterWarning,
         HostError,
         PortInUse,
-        RequestRefused,
         RequestRejected,
-        RuleRefused,
         RuleRejected,
     )
     from kafkalab.lab.nodes.rule_control import AddedRule
@@ -70,9 +67,7 @@ __all__ = [
     "PortInUse",
     "ProducerLedger",
     "ReplicaSnapshot",
-    "RequestRefused",
     "RequestRejected",
-    "RuleRefused",
     "RuleRejected",
     "RuleState",
     "TopicLedger",
@@ -99,9 +94,6 @@ _MODULES = (
     "kafkalab.analysis.ledger.statement",
     "kafkalab.records.finding",
 )
-
-# Insert this importer first, so that it takes precedence over any old package directory that an in-place upgrade has left behind.
-sys.meta_path.insert(0, MovedModuleImporter())
 
 
 def __getattr__(name: str) -> object:

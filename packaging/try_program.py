@@ -28,7 +28,7 @@ def main(*program: str) -> None:
     # On Windows the child needs its own process group, or Ctrl+Break would also reach this script.
     flags = subprocess.CREATE_NEW_PROCESS_GROUP if sys.platform == "win32" else 0
     with subprocess.Popen(
-        [*program, "serve", "--port", "0", "--orders"],
+        [*program, "serve", "--port", "0", "--commands"],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         encoding="utf-8",

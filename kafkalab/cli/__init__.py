@@ -145,9 +145,7 @@ def _check_lesson(name: str) -> None:
 @takes_cluster_options
 def serve(
     given: Given,
-    orders: Annotated[
-        bool, typer.Option("--commands", "--orders", help="Read text commands from stdin, such as: isolate 1 2, kill 3, heal.")
-    ] = False,
+    orders: Annotated[bool, typer.Option("--commands", help="Read text commands from stdin, such as: isolate 1 2, kill 3, heal.")] = False,
     capture: Annotated[
         bool,
         typer.Option(

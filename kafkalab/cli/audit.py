@@ -135,7 +135,7 @@ def audit(
     from kafkalab.lab.options import RecordOptions
     from kafkalab.lab.processes.collector import collect_rarely
     from kafkalab.testing.audit.comparison import Expectation
-    from kafkalab.testing.audit.faults import DEFAULT_FAULTS, FAULTS, faults_named, given_names
+    from kafkalab.testing.audit.faults import DEFAULT_FAULTS, FAULTS, faults_named, names_in
     from kafkalab.testing.audit.feed import parse_feeds
     from kafkalab.testing.audit.matching import parse_matchers
     from kafkalab.testing.audit.plans import NO_FAULT, AuditSetup
@@ -171,7 +171,7 @@ def audit(
         verify=verify or "",
         reset=reset or "",
         jobs=jobs,
-        given_names=given_names(fault or ()),
+        named_faults=names_in(fault or ()),
     )
     report = Report(command, secrets=setup.secrets)
     status = _run(setup, faults, report, lambda line: typer.echo(line, err=STANDARD_OUTPUT in files), is_strict=strict)
@@ -220,9 +220,9 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
             for result in cases:
                 case = result
                 if case.verdict is AuditVerdict.FAILED:
-                    selected = setup.given_name(faults[0].name if case.name == NO_FAULT else case.name)
+                    selected = faults[0].name if case.name == NO_FAULT else case.name
                     case = replace(case, rerun=rerun_line(sys.argv[2 : -len(setup.command)], setup.command, selected))
-                if not is_folded(case, setup.given_names):
+                if not is_folded(case, setup.named_faults):
                     say("\n".join(case_lines(masked(case, report.secrets), report.cases)))
                 report.cases.append(case)
     except Interrupted:
@@ -239,7 +239,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
     except OSError as e:
         report.error = cannot_run(setup.command, e)
         return EXIT_CANNOT_RUN
-    say("\n".join(closing_lines(report, setup.given_names)))
+    say("\n".join(closing_lines(report, setup.named_faults)))
     if (record := setup.options.record) is not None and record.path is not None:
         from kafkalab.analysis.recording.file import path_of_part
 

@@ -5,12 +5,9 @@ followed by the command, or ``ERROR`` followed by the command and the reason. A 
 response, and ``ledger TOPIC`` appends the counts.
 """
 
-import sys
 from collections.abc import Callable, Iterable
 
-from kafkalab.compat.replies import RELEASED_TEMPLATES
 from kafkalab.engine.common.text_files import input_lines
-from kafkalab.engine.common.texts import Translatable
 from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.commands.cluster import parse_order
 from kafkalab.lab.errors import HostError
@@ -26,23 +23,9 @@ def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], No
         try:
             result = _execute(cluster, line.strip())
         except (ValueError, HostError) as e:
-            # A person reads a terminal, and gets the same message as in the app. Anything else may be parsed by a script.
-            answer(f"ERROR {text}: {e if sys.stdout.isatty() else _legacy_wording(str(e))}")
+            answer(f"ERROR {text}: {e}")
         else:
             answer(f"OK {text}: {result}" if result else f"OK {text}")
-
-
-def _legacy_wording(message: str) -> str:
-    """Format an error message and any nested messages using the wording of an earlier KafkaLab release. Existing scripts may depend on that
-    wording.
-    """
-    if not isinstance(message, Translatable):
-        return message
-    template = RELEASED_TEMPLATES.get(message.template, message.template)
-    if message.values is None:
-        return template
-    values = {name: _legacy_wording(value) if isinstance(value, str) else value for name, value in message.values.items()}
-    return template.format(**values)
 
 
 def _execute(cluster: LocalCluster, text: str) -> str:

@@ -3,13 +3,13 @@
 The exit status is 1 if a guarantee was violated, and 2 if the scenario does not exist.
 """
 
-import logging
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final
 
 from kafkalab.analysis.recording.file import open_command_line, path_of_part
 from kafkalab.cli.recording import check_record_file
+from kafkalab.lab.loggers import silent_cluster
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS, find
 from kafkalab.simulator.scenarios.live_stage import LiveStage
 from kafkalab.simulator.scenarios.scenario import Scenario, Verdict, play
@@ -70,15 +70,10 @@ def _run_scenario(
     scenario: Scenario, *, live: bool, seed: int, keep: bool, record: Path | None, tell: Callable[[Step], None] | None
 ) -> Verdict:
     # Silence the node logs, which would only repeat what the scenario steps already show.
-    logger = logging.getLogger("kafkalab.engine")
-    level = logger.level
-    logger.setLevel(logging.CRITICAL + 1)
-    try:
+    with silent_cluster():
         stage: ScenarioStage = (
             LiveStage(scenario.setup, tell=tell, keep=keep, record=record)
             if live
             else SimStage(scenario.setup, seed=seed, tell=tell, record=record)
         )
         return play(scenario, stage, keep=keep)
-    finally:
-        logger.setLevel(level)

@@ -4,7 +4,6 @@ The exit status is 1 if a run failed. A run depends only on its seed and the opt
 """
 
 import gc
-import logging
 import math
 import multiprocessing
 import os
@@ -21,6 +20,7 @@ from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.common.texts import counted
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
 from kafkalab.lab.errors import HostError
+from kafkalab.lab.loggers import SILENT, set_cluster_log_level
 from kafkalab.lab.plan.ensemble import EnsembleOptions
 from kafkalab.lab.plan.layout import roles_of_nodes
 from kafkalab.lab.plan.settings import ensemble_settings, node_settings
@@ -173,7 +173,7 @@ def run(
 def simulate(options: SimulateOptions, say: Say) -> int:
     """Run a simulation for each seed, report failures, and return the exit status."""
     # Disable engine logging. The timeline already contains the relevant events, and logging thousands of lines would slow down the runs.
-    logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
+    set_cluster_log_level(SILENT)
     started_s = told_s = time.monotonic()
     totals = _Totals()
     for outcomes in _run_all(options):
@@ -305,7 +305,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
 def _init_worker() -> None:
     # Imported modules are never freed, so the garbage collector does not need to scan them after each simulation.
     collect_rarely()
-    logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
+    set_cluster_log_level(SILENT)
     threading.Thread(target=_exit_with_parent, name="kafkalab-parent", daemon=True).start()
 
 

@@ -13,7 +13,7 @@ from typing import Final
 
 import platformdirs
 
-from kafkalab.control.contract import API_VERSION, TOKEN_VARIABLE, URL_VARIABLE, VERSION_MISMATCH  # noqa: F401 - released here
+from kafkalab.control.contract import API_VERSION, VERSION_MISMATCH
 from kafkalab.engine.common.endpoints import LOOPBACK
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
 from kafkalab.version import __version__

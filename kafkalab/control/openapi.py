@@ -1,7 +1,7 @@
 """Generates the OpenAPI document of the control API."""
 
 from functools import cache
-from typing import Any, Final
+from typing import Any
 
 import msgspec
 
@@ -11,9 +11,6 @@ from kafkalab.lab.queries.serialization import arguments_type
 from kafkalab.version import __version__
 
 _Json = dict[str, Any]
-
-_SCHEMA_ALIASES: Final = {"OffsetRange": "kafkalab.lab.queries.serialization.OffsetRange"}
-"""Released schema names. When two classes have the same name, msgspec adds the module to both."""
 
 
 class Error(msgspec.Struct):
@@ -34,8 +31,6 @@ def openapi_document() -> _Json:
     for operation in OPERATIONS.values():
         types += [arguments_type(operation.definition), operation.result_type]
     references, components = msgspec.json.schema_components(types, ref_template="#/components/schemas/{name}")
-    # Code generators make no class for a schema that is only a reference, so an alias repeats the definition.
-    components |= {alias: components[name] for alias, name in _SCHEMA_ALIASES.items()}
     schemas = dict(zip(types, references, strict=True))
     failure = {"description": "The request was rejected or the operation failed.", "content": _json(schemas[Error])}
 

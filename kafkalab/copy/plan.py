@@ -67,10 +67,6 @@ class CopyOptions:
         return key in self.config or self.drops(key)
 
 
-CopyWish = CopyOptions
-"""The former name of :class:`CopyOptions`."""
-
-
 class CopyProgress(NamedTuple):
     """The progress of a copy operation. During planning and preparation, ``done`` and ``total`` count topics. In later stages, they count
     source offsets.

@@ -40,12 +40,10 @@ def plan_copy(
     cancel: threading.Event | None = None,
     *,
     on_progress: Callable[[CopyProgress], object] = lambda progress: None,
-    wish: CopyOptions | None = None,
 ) -> CopyPlan:
     """Plan a copy without changing either cluster.
 
     :param on_progress: called when planning is throttled by a quota, and while records are being scanned for schema ids.
-    :param wish: the former name of ``options``.
     :raises CopyError: if a cluster cannot be read, or if source and target are the same cluster.
     """
     with source.client(TIMEOUT_S, cancel) as source_client, target.client(TIMEOUT_S, cancel) as target_client:
@@ -58,7 +56,7 @@ def plan_copy(
                 translatable("Source and target are the same cluster, {id}. Nothing was copied.").format(id=source_cluster.cluster_id)
             )
         plan = CopyPlan(source, target, f"{GROUP_PREFIX}{source_cluster.cluster_id}")
-        _Planner(plan, options or wish or CopyOptions(), source_client, target_client, target_cluster).fill(source_cluster, on_progress)
+        _Planner(plan, options or CopyOptions(), source_client, target_client, target_cluster).fill(source_cluster, on_progress)
         return plan
 
 

@@ -41,7 +41,8 @@ class CopySide(NamedTuple):
         registry = None
         if lab.schema_registry_url:
             registry = RegistryAddress(lab.schema_registry_url, *lab.schema_registry_config().get(_USER_INFO, "").split(":", 1))
-        return cls(lab.access.bootstrap_servers, lab.access.security, registry)  # type: ignore[attr-defined]
+        access = lab._own_access()
+        return cls(access.bootstrap_servers, access.security, registry)
 
     def client(self, timeout_s: float, cancel: threading.Event | None) -> CopyClient:
         return CopyClient(self.bootstrap, self.security, timeout_s, cancel)

@@ -10,6 +10,7 @@ from pathlib import Path
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.results import CheckResult
 from kafkalab.grading.check import Check
+from kafkalab.lab.loggers import set_cluster_log_level
 from kafkalab.lab.processes.frames import RemoteCall
 from kafkalab.lab.processes.parent_link import ParentLink, parent_link
 
@@ -29,7 +30,7 @@ def _check(
     os.environ.clear()
     os.environ.update({name: value for name, value in environment.items() if name not in python_variables})
     # The nodes' warnings would only describe the injected faults.
-    logging.getLogger("kafkalab.engine").setLevel(logging.ERROR)
+    set_cluster_log_level(logging.ERROR)
     return Check(exercise, command, python_variables, seed, cancel).run(partial(link.send, "progress"))
 
 

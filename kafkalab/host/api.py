@@ -5,12 +5,11 @@ import os
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, Self
+from typing import Any, Self
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
-from kafkalab.host.cluster import ClusterHost, LocalCluster
+from kafkalab.host.cluster import LocalCluster
 from kafkalab.lab.arguments import check_types
 from kafkalab.lab.commands.cluster import setting_text
 from kafkalab.lab.control_options import ControlOptions
@@ -18,12 +17,7 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
 from kafkalab.lab.queries.state import READY_TIMEOUT_S
 
-_log = logging.getLogger(logger_name(__name__))
-
-# Undocumented :class:`Lab` attributes that are kept for compatibility with version 0.1.0. They are grouped by the object that now provides
-# them.
-_HOST_MEMBERS: Final = ("access", "is_closing", "own_bootstrap_servers", "reach", "wait_until_all_gone")
-_PRIVATE: Final = ("has_own_process", "has_window", "options", "wait_for_levels")
+_log = logging.getLogger(__name__)
 
 
 class Lab(LocalCluster):
@@ -193,19 +187,6 @@ class Lab(LocalCluster):
             if not was_started:
                 self.close()
             raise
-
-    read_cells = LocalCluster.read_records
-    """An alias of :meth:`read_records`, kept for backward compatibility."""
-
-    if not TYPE_CHECKING:
-        # Provide the undocumented attributes that older scripts use, while hiding them from dir(), help() and editor completion.
-        def __getattr__(self, name: str) -> object:
-            if name in _HOST_MEMBERS:
-                return getattr(ClusterHost, name).__get__(self)
-            return super().__getattribute__(f"_{name}" if name in _PRIVATE else name)
-
-        def __setattr__(self, name: str, value: object) -> None:
-            super().__setattr__(f"_{name}" if name in _PRIVATE else name, value)
 
 
 def _with_compose(options: ClusterOptions, compose: Any, service: str | None, root: Path | None, kafka_defaults: bool) -> ClusterOptions:

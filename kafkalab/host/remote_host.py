@@ -14,7 +14,6 @@ from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.client.security import ClusterAccess
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
@@ -27,7 +26,7 @@ from kafkalab.lab.options import ClusterOptions
 from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.lab.snapshot import keys_of_host
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 KILL_WAIT_S: Final = 5.0
 """If the child process has not killed its nodes within this time, the process itself is killed."""

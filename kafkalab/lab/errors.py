@@ -145,8 +145,3 @@ class RequestRejected(HostError):
         """Reconstruct an exception from its full message. Used for exceptions that were raised in another process."""
         what, _, message = text.partition(f"{error.name} ({error.value})")
         return cls(what.removesuffix(": "), error, message.removeprefix(": "))
-
-
-# Aliases for backward compatibility.
-RequestRefused = RequestRejected
-RuleRefused = RuleRejected

@@ -1,9 +1,7 @@
 """Cluster health checks, based on telemetry and on which nodes are running."""
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, PartitionKey, TopicKey
@@ -130,7 +128,3 @@ def _unhealthy_partitions(view: LevelView) -> str | None:
     if bad:
         return joined(bad)
     return translatable("found {found} of {expected} partitions").format(found=found, expected=expected) if found != expected else None
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

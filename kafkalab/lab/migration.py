@@ -11,7 +11,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
@@ -44,7 +43,7 @@ from kafkalab.lab.nodes.node_supervisor import DOWN, NodeSupervisor, wall_ms
 from kafkalab.lab.plan.layout import ClusterPlan, listed, remembered_plan, replanned, with_changed_nodes
 from kafkalab.lab.snapshot import active_controller
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 Levels = Mapping[LevelKey, Level]
 

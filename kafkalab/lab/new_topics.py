@@ -5,7 +5,6 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config.topic_config import validate_topic_configs
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.topic_names import invalid_topic_name
@@ -14,7 +13,7 @@ from kafkalab.lab.errors import RequestRejected
 if TYPE_CHECKING:
     from kafkalab.lab.commands.cluster import ClusterCommands
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 _TOPIC: Final = re.compile(
     r"(?P<name>[\w.-]+)(?P<numbers>(?::[1-9]\d{0,3}){0,2})(?::(?:(?P<policy>compact|delete|compact,delete|delete,compact)|(?P<settings>[a-z][\w.]*=.*)))?",

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.engine.common.text_files import encoding_of
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.errors import LessonError
-from kafkalab.records.text_files import encoding_of
 
 FILE_BYTES_MAX: Final = 256 * 1024
 LINE_LENGTH_MAX: Final = 4_000

@@ -12,7 +12,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.notices import Notice
 from kafkalab.registry.rest import RestApi
@@ -21,7 +20,7 @@ from kafkalab.web.guards import Guard, read_body
 from kafkalab.web.server import CONNECTIONS_MAX
 from kafkalab.web.threads import CallThreads
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 CONTENT_TYPE: Final = "application/vnd.schemaregistry.v1+json"
 _JSON: Final = "application/json"

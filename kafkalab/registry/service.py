@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
@@ -29,7 +28,7 @@ if TYPE_CHECKING:
     from kafkalab.registry.state import State
     from kafkalab.registry.store import Store
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 DEFAULT_PORT: Final = 8081
 STORE_TIMEOUT_S: Final = 20.0

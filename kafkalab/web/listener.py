@@ -12,14 +12,13 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import LOOPBACK, LOOPBACK_IPV6, address_text, is_loopback, is_wildcard
 from kafkalab.engine.server.bind_addresses import bind_addresses, family_of
 
 if TYPE_CHECKING:
     from starlette.types import ASGIApp
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 FREE_PORT_ATTEMPTS: Final = 20
 

@@ -148,7 +148,7 @@ def simulate(program: Path) -> None:
 
 def serve(program: Path, *options: str, folder: str = DATA, display: str | None = None) -> tuple[Program, str]:
     """Start a cluster in the console, and return the process and the broker addresses."""
-    command = (program / "bin" / "kafkalab.exe", "serve", "--port", "0", "--orders", "--data-dir", folder, *options)
+    command = (program / "bin" / "kafkalab.exe", "serve", "--port", "0", "--commands", "--data-dir", folder, *options)
     cluster = Program(*command, display=display)
     return cluster, cluster.wait_for("^READY").split("bootstrap=")[1].split()[0]
 

@@ -1,1 +1,1 @@
-"""Runs the tests of earlier releases against the current code."""
+"""Tests that programs which use what release 1.5's manual shows still work."""

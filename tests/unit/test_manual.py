@@ -145,7 +145,6 @@ def test_app_accepts_the_non_terminal_options_of_serve() -> None:
     } == options_of("serve") - {
         "--capture",
         "--commands",
-        "--orders",
         "--trace",
         "--save-requests",
         "--overwrite",
@@ -207,7 +206,7 @@ def test_help_links_of_the_app_lead_to_current_pages() -> None:
 
 
 def test_released_help_links_still_lead_somewhere() -> None:
-    released = (ROOT / "tests" / "unit" / "compat" / "released-help-links.txt").read_text(encoding="utf-8").split()
+    released = (ROOT / "tests" / "released" / "help-links.txt").read_text(encoding="utf-8").split()
     assert [link for link in released if not leads_somewhere(*current_place(link))] == []
     assert not MOVED_PAGES.keys() & PAGES.keys()
 

@@ -16,7 +16,7 @@ MANUAL = Path(__file__).parents[2] / "resources" / "manual" / "python-api.md"
 
 @pytest.mark.parametrize("name", sorted(set(kafkalab.__all__) - {"__version__"}))
 def test_each_public_name_is_a_class_that_the_manual_names(name: str) -> None:
-    assert getattr(kafkalab, name).__name__ == name.replace("Refused", "Rejected")
+    assert getattr(kafkalab, name).__name__ == name
     assert f"`{name}`" in MANUAL.read_text(encoding="utf-8")
 
 

@@ -16,7 +16,6 @@ from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
 from kafkalab.analysis.findings.timestamps import with_times
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.ranking import ranked_findings
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.applications import ApplicationSummary, LedgerUpdate
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding
@@ -25,7 +24,7 @@ from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 SLEEP_MS_MIN: Final = 2_500.0
 """From this jump of the wall clock on, a client's own timeouts may have expired. It is less than the shortest gap in the running clock."""

@@ -2,12 +2,11 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from msgspec import NODEFAULT, inspect
 
 from kafkalab.analysis.wording import WORDINGS
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.telemetry.levels import KEY_SPECS
 
 Layouts = Mapping[str, Sequence[str]]
@@ -99,7 +98,3 @@ def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
             for member in described.types:
                 stored = rearranged(stored, member, layouts)
     return stored
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -15,12 +15,11 @@ from msgspec.msgpack import Decoder, Encoder, Ext
 
 from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, Layouts, needs_rearranging, rearranged, type_of
 from kafkalab.analysis.stored_texts import rebuilt_text
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 TIME_MAX_MS: Final = 32_000_000_000_000
 """The latest accepted timestamp, shortly before the year 3000. Windows cannot format dates beyond that year."""

@@ -165,4 +165,4 @@ class ControllerServices:
 
 
 Services = BrokerServices | ControllerServices
-__all__ = ["BrokerServices", "ControllerServices", "RequestContext", "Services"]
+__all__ = ["BrokerServices", "ControllerServices", "Services"]

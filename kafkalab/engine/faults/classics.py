@@ -64,7 +64,7 @@ _CLASSICS: Final = (
 )
 CLASSICS: Final[Mapping[str, Classic]] = MappingProxyType({classic.name: classic for classic in _CLASSICS})
 ALIASES: Final = {"lost-answer": "lost-response"}
-"""Maps the former names of preset faults to their current names."""
+"""Maps the former names of preset faults to their current names. Lesson files and saved commands can hold them."""
 
 
 def classic_named(name: str) -> Classic:

@@ -43,18 +43,13 @@ class RecordCell(NamedTuple):
     producer_epoch: int = -1
     sequence: int = NO_SEQUENCE
     batch_offset: int = -1  # the base offset of the batch that contains the record
-    standing: Standing = "plain"
+    transaction_status: Standing = "plain"
     replaced_by: int = -1  # in a compacted topic, the offset of the next committed record with the same key
-
-    @property
-    def transaction_status(self) -> Standing:
-        """The documented alias for ``standing``."""
-        return self.standing
 
     @property
     def is_marker(self) -> bool:
         """Whether the record is a transaction marker."""
-        return self.standing in ("commit", "abort")
+        return self.transaction_status in ("commit", "abort")
 
     @property
     def is_tombstone(self) -> bool:
@@ -147,7 +142,7 @@ def _cell(record: Record, header: BatchHeader, standing: Standing) -> RecordCell
         producer_epoch=header.producer_epoch,
         sequence=(header.base_sequence + record.offset - header.base_offset) & SEQUENCE_MAX if has_sequence else NO_SEQUENCE,
         batch_offset=header.base_offset,
-        standing=standing,
+        transaction_status=standing,
     )
 
 

@@ -32,7 +32,6 @@ from kafkalab.engine.log.files.checkpoint import (
 )
 from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE as CLEAN_SHUTDOWN_FILE
 from kafkalab.engine.log.files.clean_shutdown import NO_BROKER_EPOCH, parse_broker_epoch
-from kafkalab.engine.log.files.directory_names import DELETE_SUFFIX, FUTURE_SUFFIX, STRAY_SUFFIX
 from kafkalab.engine.log.files.directory_names import parse_partition_name as parse_partition_name
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.log.files.partition_metadata import PARTITION_METADATA_FILE, read_topic_id
@@ -88,13 +87,6 @@ class TransactionIndexEntry(NamedTuple):
     first_offset: int
     last_offset: int
     last_stable_offset: int
-
-
-# Aliases kept for compatibility with version 0.1.0.
-AbortedTransaction = TransactionIndexEntry
-CorruptSnapshot = CorruptProducerSnapshot
-CLEANER_OFFSETS_FILE: Final = CLEANER_OFFSET_FILE
-NOT_PARTITIONS: Final = (DELETE_SUFFIX, FUTURE_SUFFIX, STRAY_SUFFIX)
 
 
 class SegmentFile(NamedTuple):

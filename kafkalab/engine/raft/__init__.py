@@ -1,8 +1,5 @@
 """The metadata quorum: Kafka's Raft (KRaft), with static and dynamic voters."""
 
-from typing import TYPE_CHECKING
-
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.listener import CommittedBatch, CommittedSnapshot, RaftListener
 from kafkalab.engine.raft.node import RaftNode
@@ -27,7 +24,3 @@ __all__ = [
     "RaftNode",
     "RaftState",
 ]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -8,7 +8,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
 from kafkalab.engine.broker.rules.gate import RuleGate
 from kafkalab.engine.broker.step_gates import Gate, StepGates
@@ -526,7 +525,3 @@ class KafkaNode:
         self._connections.reset()
         if self._broker is not None:
             self._broker.replica_manager.abandon()
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -8,9 +8,8 @@ hub. For events, each reader has a bounded queue and a count of the events dropp
 import threading
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import Final, Protocol
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.fencing import FENCED_KEYS, GaugeFence
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
@@ -268,7 +267,3 @@ class TelemetryHub:
         """Remove several gauges, for example when a node is gone."""
         for key in keys:
             self.level(key, None)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

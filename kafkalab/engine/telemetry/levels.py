@@ -6,9 +6,8 @@ counters never decrease while a node is running, and readers compute rates from 
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final, Literal, NamedTuple, get_args
+from typing import Final, Literal, NamedTuple, get_args
 
-from kafkalab.compat.names import deprecated_names, deprecated_property
 from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
@@ -559,8 +558,6 @@ NEVER_THROTTLED: Final = ConnectionThrottle()
 class ConnectionLevel(ByFields, FromApplication):
     """One open TCP connection, reported by the node that accepted it."""
 
-    last_requests = deprecated_property("last_requests", "Lab.requests()")
-
     client_id: str
     software: str  # the client software name and version, e.g. "librdkafka 2.16.1"; empty if unknown
     address: str  # the peer's host:port
@@ -784,7 +781,3 @@ KEY_SPECS: Final[Mapping[type[LevelKey], KeySpec[Level]]] = {key_class: key_clas
 def key_classes(*lifetimes: Lifetime) -> frozenset[type[LevelKey]]:
     """Return the :class:`LevelKey` classes whose :class:`Lifetime` is one of ``lifetimes``."""
     return frozenset(key_class for key_class, spec in KEY_SPECS.items() if spec.lifetime in lifetimes)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

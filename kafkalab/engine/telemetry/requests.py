@@ -1,8 +1,6 @@
 """Tracks the errors returned to the client on each connection."""
 
-from typing import TYPE_CHECKING, Final, NamedTuple
-
-from kafkalab.compat.names import deprecated_names
+from typing import Final, NamedTuple
 
 ERRORS_KEPT_MAX: Final = 16
 TEXT_KEPT_MAX: Final = 400
@@ -69,7 +67,3 @@ class ErrorTrail:
         self._errors[key] = given if earlier is None else given._replace(first_ms=earlier.first_ms, times=earlier.times + 1)
         if len(self._errors) > ERRORS_KEPT_MAX:
             del self._errors[next(iter(self._errors))]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -13,8 +13,7 @@ from collections import deque
 from collections.abc import Iterable, Mapping, Sequence
 from enum import StrEnum
 from itertools import islice, takewhile
-from typing import ClassVar, Final, NamedTuple
-from weakref import WeakSet
+from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.running_clock import running_ms
@@ -174,9 +173,6 @@ def add_topic_name[Name](names: dict[uuid.UUID, Name], topic_id: uuid.UUID, name
 class RequestRing:
     """A thread-safe ring buffer of captured requests. It is disabled until configured."""
 
-    instances: ClassVar[WeakSet[RequestRing]] = WeakSet()
-    """All ring buffers in this process. Needed for the deprecated ``ConnectionLevel.last_requests``."""
-
     def __init__(self) -> None:
         self.settings = CaptureSettings()
         self._lock = threading.Lock()
@@ -186,7 +182,6 @@ class RequestRing:
         self._topic_names: dict[uuid.UUID, tuple[int, str]] = {}
         self._matches: dict[ConnectionMatch, int] = {}  # the sequence number of each
         self._begin(since_ms=0.0)
-        self.instances.add(self)
 
     def _begin(self, since_ms: float) -> None:
         # Keep the id below 2**53. It is included in cursors, and JavaScript cannot represent larger integers exactly.

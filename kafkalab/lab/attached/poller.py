@@ -18,7 +18,6 @@ from kafkalab.client.errors import ClientError, ConnectionFailed, Unreachable
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.client.tally import RequestTally
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.attached.budget import RequestBudget
 from kafkalab.lab.attached.focus import ALL_OFFSETS, Focus
@@ -28,7 +27,7 @@ from kafkalab.lab.attached.schedule import Schedule
 from kafkalab.lab.attached.state import PolledState
 from kafkalab.lab.attached.workers import Workers
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 CLIENT_ID: Final = "kafkalab-window-poller"
 SWEEP_INTERVAL_S: Final = 9.5

@@ -14,7 +14,6 @@ from collections.abc import Callable, Mapping
 from functools import wraps
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.words import split_words
@@ -57,7 +56,7 @@ if TYPE_CHECKING:
     from kafkalab.lab.nodes.link_faults import LinkControl
     from kafkalab.lab.nodes.node_supervisor import NodeSupervisor
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 COMMAND_TIMEOUT_S: Final = 30.0
 QUORUM_TIMEOUT_S: Final = 30.0

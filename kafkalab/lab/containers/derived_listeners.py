@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback, is_wildcard
 from kafkalab.lab.plan.listeners import (
     ADVERTISED,
@@ -29,7 +28,7 @@ from kafkalab.lab.plan.listeners import (
     protocol_map,
 )
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 _HOST_BY_COMMAND: Final = re.compile(r"(?<=://)(?:_\{\w+\}|\$\([^,]*\)|\$\{?\w+\}?)(?=:)")
 """Matches a host placeholder, such as ``_{HOSTNAME_COMMAND}``, that a container's startup script would replace with a command's output.

@@ -11,13 +11,12 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.text_files import encoding_of
 from kafkalab.lab.containers.interpolation import interpolate
 from kafkalab.lab.containers.yaml_lines import as_dotenv
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 SIZE_MAX_BYTES: Final = 1 << 20
 _WHOLE_COMPOSE_FILE: Final = re.compile(r"^[ \t]*(?:services|image):", re.MULTILINE)

@@ -11,7 +11,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, Property
 from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.properties import parse_pasted_value
@@ -33,7 +32,7 @@ from kafkalab.lab.plan.listeners import (
 )
 from kafkalab.lab.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, settings_in
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 _CLUSTER_ID: Final = ("CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
 _TOPICS: Final = "KAFKA_CREATE_TOPICS"

@@ -7,10 +7,8 @@ directory is rejected. The error message explains what the directory contains an
 import logging
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
-from kafkalab.compat.modules import logger_name
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.common.config import ConfigError, read_properties
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.texts import joined, translatable
@@ -21,7 +19,7 @@ from kafkalab.lab.data_dir.stored_metadata import metadata_directory, read_store
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.plan.layout import BROKER, CONTROLLER, ClusterPlan, NodePlan, listed, remembered_plan
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 COMBINED: Final = frozenset({BROKER, CONTROLLER})
 _UNLIMITED_RETENTION: Final = (
@@ -144,7 +142,3 @@ def _refusal(data_dir: Path, what: str) -> HostError:
     quoted = f'"{example}"' if " " in str(example) else str(example)
     text = translatable("The data directory {path} {reason}. Choose another directory, or inspect this one with: {command}")
     return HostError(text.format(path=data_dir, reason=what, command=f"kafkalab dump-log --files {quoted} --print-data-log"))
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

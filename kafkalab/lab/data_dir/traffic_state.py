@@ -10,10 +10,9 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.lab.secure.folder import write_file
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 FILE_NAME: Final = "sample-traffic.json"
 FILE_VERSION: Final = 1

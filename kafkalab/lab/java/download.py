@@ -20,7 +20,7 @@ from kafkalab.lab.errors import HostError
 from kafkalab.lab.java.jars import PinnedJar, cache_folder
 from kafkalab.lab.java.maven_settings import CENTRAL, MavenRepository, maven_repository
 
-__all__ = ["fetch_jars", "maven_repository", "MavenRepository", "CENTRAL"]
+__all__ = ["fetch_jars", "maven_repository", "CENTRAL"]
 
 SILENCE_MAX_S: Final = 20.0
 BUSY_WAIT_MAX_S: Final = 60.0

@@ -42,7 +42,6 @@ from kafkalab.lab.data_dir.absent_brokers import find_absent_brokers
 from kafkalab.lab.data_dir.kafka_folder import keeping_records
 from kafkalab.lab.errors import ClusterStartError, HostError
 from kafkalab.lab.interface import ClusterInterface
-from kafkalab.lab.local import HOST_LOGGER
 from kafkalab.lab.local.directories import ClusterDirectories
 from kafkalab.lab.local.gauge_waits import GaugeWaits
 from kafkalab.lab.local.initial_topics import create_together
@@ -93,7 +92,7 @@ if TYPE_CHECKING:
     from kafkalab.lab.secure.setup import SecuritySetup
 
 
-_log = logging.getLogger(HOST_LOGGER)
+_log = logging.getLogger(__name__)
 
 
 class BaseCluster(RecordedCommands, ClusterInterface):

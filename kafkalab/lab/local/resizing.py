@@ -13,7 +13,6 @@ from kafkalab.lab.broker_removal import BrokerRemoval
 from kafkalab.lab.data_dir.own_files import delete_node_files
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.health import why_offline
-from kafkalab.lab.local import HOST_LOGGER
 from kafkalab.lab.local.cluster import BaseCluster
 from kafkalab.lab.nodes.node_supervisor import seconds_left, wall_ms
 from kafkalab.lab.plan.layout import (
@@ -29,7 +28,7 @@ from kafkalab.lab.plan.layout import (
     without_node,
 )
 
-_log = logging.getLogger(HOST_LOGGER)
+_log = logging.getLogger(__name__)
 
 
 class ResizableCluster(BaseCluster):

@@ -3,7 +3,6 @@
 import logging
 from math import inf
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -11,7 +10,7 @@ from kafkalab.engine.telemetry.levels import DiskFaultsKey, DiskFaultsLevel
 from kafkalab.lab.errors import HostError, InvalidArgument
 from kafkalab.lab.nodes.node_supervisor import NodeSupervisor, SupervisedNode
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 
 class DiskControl:

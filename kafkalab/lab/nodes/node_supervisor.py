@@ -17,7 +17,6 @@ from enum import StrEnum
 from functools import partial
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.broker.step_gates import Gate
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
@@ -40,7 +39,7 @@ from kafkalab.lab.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.lab.plan.ports import hold_ports
 from kafkalab.lab.snapshot import NodeFacts, active_controller, keys_of_node
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0

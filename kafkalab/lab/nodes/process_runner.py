@@ -12,7 +12,6 @@ from contextlib import suppress
 from functools import partial
 from typing import Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.broker.step_gates import Gate
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
@@ -30,7 +29,7 @@ from kafkalab.engine.telemetry.rules import RuleState
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 KILL_WAIT_S: Final = 10.0
 EXIT_WAIT_S: Final = 2.0

@@ -8,9 +8,8 @@ consume CPU time during the delay.
 """
 
 from collections import deque
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.lab.nodes.node_supervisor import wall_ms
@@ -58,7 +57,3 @@ class StarvationDetector:
         elif self._starved_at_ms is not None and now_ms - self._starved_at_ms >= RECOVERY_MS:
             self._sink.emit(StarvationEnded(at_ms=wall_ms(), node_id=-1, wait_ms=self._longest_ms))
             self._starved_at_ms, self._longest_ms = None, 0.0
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

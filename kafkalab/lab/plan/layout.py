@@ -18,7 +18,6 @@ from pathlib import Path
 from random import Random
 from typing import Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import (
     BROKER_LISTENER,
     CONTROLLER_LISTENER,
@@ -41,7 +40,7 @@ from kafkalab.lab.plan.nodes import NODE_ID_MAX, NodeOptions, unused_ids
 from kafkalab.lab.plan.ports import PORT_MAX, find_busy, free_ports, is_port_free, propose_port
 from kafkalab.lab.plan.relay import RelaySetup
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 FILE_NAME: Final = "cluster.json"
 FILE_VERSION: Final = 1

@@ -5,7 +5,6 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import (
     ZOOKEEPER_CONFIGS,
     BrokerConfig,
@@ -25,7 +24,7 @@ from kafkalab.engine.common.config.providers import fill_variables, has_variable
 from kafkalab.lab.plan.ensemble import SERVER_DEFAULTS, SERVER_KEYS
 from kafkalab.lab.plan.listeners import AUTHORIZER, LISTENER_KEYS, LISTENERS
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 REPLICATION_FACTOR_MAX: Final = 3
 UNKNOWN_KEYS_NAMED_MAX: Final = 100

@@ -17,11 +17,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.processes.frames import RemoteAnswer, RemoteCall, encode_frame, read_frame
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 EXIT_WAIT_S: Final = 10.0
 _CREATION_FLAGS: Final = getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0) | getattr(subprocess, "CREATE_NO_WINDOW", 0)

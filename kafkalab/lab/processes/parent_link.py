@@ -13,14 +13,13 @@ from contextlib import contextmanager, suppress
 from enum import Enum, auto
 from typing import IO, Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.lab.processes.frames import SHARED_ERRORS, RemoteAnswer, RemoteCall, RemoteError, encode_frame, read_frame
 from kafkalab.lab.processes.log_format import log_to_stderr
 from kafkalab.lab.processes.signals import handle_signals
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 EVENTS_PER_FRAME_MAX: Final = 1_000
 STATUS_INTERVAL_S: Final = 0.5

@@ -9,9 +9,6 @@ import sys
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
-
-from kafkalab.compat.names import deprecated_names
 
 if sys.platform == "win32":
     import ctypes
@@ -122,7 +119,3 @@ else:
     def handle_session_end(heard: Callable[[], None]) -> Iterator[None]:
         """Do nothing. On platforms other than Windows, logoff and shutdown are reported through signals."""
         yield
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -5,9 +5,7 @@ import socket
 import threading
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Final
-
-from kafkalab.compat.names import deprecated_names
+from typing import Final
 
 
 def end_signals() -> list[int]:
@@ -56,7 +54,3 @@ def handle_signals(numbers: Iterable[int], heard: Callable[[int], None]) -> Iter
         theirs.close()
         listener.join()
         ours.close()
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -12,7 +12,6 @@ from typing import Final
 from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
 
 from kafkalab.client.login import AUTHORITY_FILE, JKS_FILE, MECHANISM, PKCS12_FILE, SCRAM_MODULE, Login
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import properties_text
 from kafkalab.engine.common.texts import translatable
@@ -23,7 +22,7 @@ from kafkalab.engine.tls.stores import read_file, read_key
 from kafkalab.lab.errors import HostError
 from kafkalab.lab.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, write_file
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 TRUSTSTORE_PASSWORD: Final = "changeit"
 """Java's default trust store password. It need not be secret, because the trust store contains only a public certificate."""

@@ -11,7 +11,6 @@ from typing import Final
 
 from kafkalab.client.login import ADMIN, MECHANISM, USERS, Login
 from kafkalab.client.security import ClientSecurity, ClusterAccess
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, LOOPBACK_IPV6, is_wildcard
@@ -35,7 +34,7 @@ from kafkalab.lab.plan.listeners import (
 from kafkalab.lab.secure.folder import MARKER_FILE, NODE_USER, write_file
 from kafkalab.lab.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 _MECHANISMS: Final = (MECHANISM, "SCRAM-SHA-256", "PLAIN")
 _COMMON_NAME: Final = "RULE:^CN=([^,]*)$/$1/,DEFAULT"

@@ -14,7 +14,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, BrokerConfig, ConfigError, refuse_promises_of_safety
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
 from kafkalab.engine.common.config.providers import fill_variables
@@ -50,7 +49,7 @@ from kafkalab.lab.plan.listeners import (
 from kafkalab.lab.plan.ports import PORT_MAX, free_ports
 from kafkalab.lab.plan.settings import OWNED_KEYS
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 CONNECT: Final = "zookeeper.connect"
 MIGRATES: Final = "zookeeper.metadata.migration.enable"

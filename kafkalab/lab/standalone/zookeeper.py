@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.endpoints import LOCALHOST, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
@@ -17,7 +16,7 @@ from kafkalab.lab.plan.ensemble import CLIENT_ADDRESS, SERVER_KEYS, EnsembleOpti
 from kafkalab.lab.plan.listeners import checked_host
 from kafkalab.lab.plan.ports import PORT_MAX
 
-_log = logging.getLogger(logger_name(__name__))
+_log = logging.getLogger(__name__)
 
 STANDALONE_ID: Final = 1
 SERVER_ID_MAX: Final = 255

@@ -35,7 +35,7 @@ from kafkalab.records.json_sources import has_repeated_names, on_one_line, with_
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
-__all__ = ["ImportOptions", "RecordFile", "RowLayout", "Survey"]
+__all__ = ["ImportOptions", "RecordFile", "RowLayout"]
 
 PREVIEW_RECORDS: Final = 20
 _LISTED_MAX: Final = 5

@@ -1,8 +1,5 @@
 """Encodes and decodes keys and values. Supports text, JSON, integers, hex and schema-based formats."""
 
-from typing import TYPE_CHECKING
-
-from kafkalab.compat.names import deprecated_names
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind, RegistryAddress, automatic
 from kafkalab.records.formats.opening import decode_or_guess, open_format
 from kafkalab.records.formats.plain import guess
@@ -19,7 +16,3 @@ __all__ = [
     "guess",
     "open_format",
 ]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -1,9 +1,9 @@
 """Runs a scenario for the UI. The simulator is CPU-bound, so it runs in a separate process."""
 
-import logging
 from functools import partial
 
 from kafkalab.analysis.recording.recording import Recording
+from kafkalab.lab.loggers import SILENT, set_cluster_log_level
 from kafkalab.lab.processes.frames import RemoteCall
 from kafkalab.lab.processes.parent_link import parent_link
 from kafkalab.simulator.scenarios.catalogue import find
@@ -25,7 +25,7 @@ def main() -> None:
     with parent_link() as link:
         if isinstance(call := link.take(), RemoteCall):
             # Scenarios break nodes on purpose, so keep the resulting warnings out of the app's log.
-            logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
+            set_cluster_log_level(SILENT)
             link.execute(call, partial(record_scenario, *call.args))
 
 

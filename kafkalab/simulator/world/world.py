@@ -10,9 +10,8 @@
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from itertools import product
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
@@ -265,7 +264,3 @@ class SimWorld(SimCluster):
 
 def _direction(fault: LinkFault) -> tuple[int, int]:
     return min(fault.source, fault.target), max(fault.source, fault.target)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

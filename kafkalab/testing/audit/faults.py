@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Final
 
-from kafkalab.engine.faults.classics import ALIASES, classic_rule
+from kafkalab.engine.faults.classics import classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
@@ -96,8 +96,6 @@ FAULTS: Final = (
         repeats=True,
     ),
 )
-FORMER_NAMES: Final = {name: former for former, name in ALIASES.items()}
-"""The names that earlier releases used. ``--fault`` accepts them, and reports keep them beside the current names."""
 ALL_FAULTS: Final[tuple[AnyFault, ...]] = (*FAULTS, UNREPLICATED_WRITE, *APPLICATION_FAULTS, REJECTED_WRITE)
 DEFAULT_FAULTS: Final[tuple[AnyFault, ...]] = (
     *FAULTS,
@@ -116,7 +114,7 @@ def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_F
     :raises ValueError: for an unknown name.
     """
     known = [*(fault.name for fault in ALL_FAULTS), "default", "all"]
-    names = [ALIASES.get(name, name) for name in _names_in(texts)]
+    names = names_in(texts)
     for name in names:
         if name not in known:
             raise ValueError(f"Unknown fault {name!r}. Did you mean {nearest(name, known)}? Valid faults: {', '.join(known)}.")
@@ -125,10 +123,6 @@ def faults_named(texts: Iterable[str], default: tuple[AnyFault, ...] = DEFAULT_F
     return tuple(selected[name] for name in known if name in selected) or default
 
 
-def given_names(texts: Iterable[str]) -> dict[str, str]:
-    """Map each fault in lists of fault names to the name by which it was given, which may be a former name."""
-    return {ALIASES.get(name, name): name for name in _names_in(texts)}
-
-
-def _names_in(texts: Iterable[str]) -> list[str]:
+def names_in(texts: Iterable[str]) -> list[str]:
+    """Split comma-separated lists of fault names."""
     return [name.strip() for text in texts for name in text.split(",")]

@@ -1,6 +1,6 @@
 """The configuration of an audit and of its individual runs."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
@@ -42,14 +42,10 @@ class AuditSetup:
     preloads_feed: bool = False
     """Whether all input records are written before the application starts."""
     jobs: int = 1
-    given_names: Mapping[str, str] = field(default_factory=dict)
-    """The names by which the user selected the faults, keyed by their current names."""
+    named_faults: Collection[str] = ()
+    """The faults that the user selected by name."""
     secrets: KnownSecrets = field(default_factory=KnownSecrets, repr=False, compare=False)
     """The secrets that the program was given. Reports mask them."""
-
-    def given_name(self, fault_name: str) -> str:
-        """Return the user's name for a fault. The user's scripts compare ``KAFKALAB_AUDIT_CASE`` with it."""
-        return self.given_names.get(fault_name, fault_name)
 
     @property
     def checks_records(self) -> bool:

@@ -15,7 +15,6 @@ from kafkalab.analysis.recording.file import open_command_line
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.testing.audit.faults import FORMER_NAMES
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 
@@ -28,6 +27,8 @@ FINDING_FIELDS: Final = ("kind", "severity", "client_id", "group", "topic", "tex
 LEDGER_WORDS: Final = {"lost": "lost by the cluster", "duplicated": "written again by producer retries"}
 """The ledger counts only what the brokers or a producer's retries did, so its words must differ from those of the comparison."""
 SUITE: Final = "kafkalab.audit"
+_STORED_NAMES: Final = {"lost-response": "lost-answer"}
+"""The report's format has these names beside the faults' own."""
 _OUTCOMES: Final[dict[AuditVerdict, Outcome]] = {
     AuditVerdict.FAILED: "failure",
     AuditVerdict.INCONCLUSIVE: "skipped",
@@ -117,7 +118,7 @@ def as_junit(report: Report) -> str:
 
 
 def _junit_case(case: Case) -> JUnitCase:
-    former_name = {"former_name": FORMER_NAMES[case.name]} if case.name in FORMER_NAMES else {}
+    former_name = {"former_name": _STORED_NAMES[case.name]} if case.name in _STORED_NAMES else {}
     lines = [
         _headline(case),
         *_text_lines(case),
@@ -147,7 +148,7 @@ def is_report(head: bytes) -> bool:
 def _case_fields(case: Case) -> dict[str, Any]:
     return {
         "name": case.name,
-        "fault": FORMER_NAMES.get(case.name, case.name),
+        "fault": _STORED_NAMES.get(case.name, case.name),
         "verdict": case.verdict,
         "text": case.text,
         "cause": case.cause or None,

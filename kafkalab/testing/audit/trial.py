@@ -34,7 +34,7 @@ def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.E
         cluster_started_ms = running_ms()
         cluster.start()
         templates = {
-            "KAFKALAB_AUDIT_CASE": setup.given_name(plan.fault.name) if plan and plan.fault else NO_FAULT,
+            "KAFKALAB_AUDIT_CASE": plan.fault.name if plan and plan.fault else NO_FAULT,
             "KAFKALAB_AUDIT_DIR": tempfile.mkdtemp(prefix="application-", dir=cluster.host.data_dir),
             "KAFKALAB_AUDIT_RECORDS": str(sum(feed.size for feed in setup.finite_feeds)),
             **setup.templates,

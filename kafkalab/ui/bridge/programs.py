@@ -2,12 +2,10 @@
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from kafkalab.client.built_in_names import BUILT_IN_PREFIX
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
@@ -174,7 +172,3 @@ class Programs(QObject):
         if not self.roster.is_busy:
             self._timer.stop()
         self.changed.emit()
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -32,7 +32,7 @@ def record_facts(lane: LogLane, offset: int, cells: Cells | None) -> list[Fact]:
     if cell is None:
         return facts
     if cell.is_marker:
-        ending = tr("commits a transaction") if cell.standing == "commit" else tr("aborts a transaction")
+        ending = tr("commits a transaction") if cell.transaction_status == "commit" else tr("aborts a transaction")
         facts.append(Fact(tr("marker"), ending, prose=True))
     else:
         facts += [_content(tr("key"), cell.key, cell.key_bytes), _content(tr("value"), cell.value, cell.value_bytes)]

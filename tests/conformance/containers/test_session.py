@@ -72,7 +72,7 @@ class Shop:
         wait_for(lambda: all(self.sent - 1 in self.handled(service) for service in CONSUMERS), "the last order", 2 * WAIT_S)
 
     def warnings(self) -> list[dict[str, Any]]:
-        return [each for each in self.ask("findings") if each["severity"] == "warning" and not each["is_over"]]
+        return [each for each in self.ask("findings") if each["severity"] == "warning" and not each["is_resolved"]]
 
     def named(self, query: str, name: str) -> dict[str, Any]:
         return next(each for each in self.ask(query) if each["name"] == name)
@@ -100,7 +100,7 @@ def run_session(directory: Path) -> dict[str, Any]:
     wait_for(lambda: shop.order() and shop.named("applications", "shipping")["lag"] > OUTAGE_ORDERS, "a long outage")
     seen["warnings"] = shop.warnings()
     seen["statuses"] = [shop.named("applications", service)["status"] for service in CONSUMERS]
-    deed = seen["warnings"][0]["deed"]
+    deed = seen["warnings"][0]["action"]
     shop.ask("commands/" + deed["command"], **dict(deed["arguments"]))
     shop.catch_up()
     wait_for(lambda: not shop.warnings(), "the end of the finding")

@@ -66,7 +66,7 @@ def test_a_worker_starts_in_a_jvm_without_ipv6(tmp_path, monkeypatch, variable):
 def test_the_workers_of_a_secure_cluster_require_a_password_and_still_cooperate(tmp_path):
     with Lab(brokers=1, controllers=1, secure=True, config=TEST_SETTINGS) as lab:
         leader, follower = start_worker(lab, tmp_path), start_worker(lab, tmp_path)
-        source, sink, access = tmp_path / "in.txt", tmp_path / "out.txt", lab.access
+        source, sink, access = tmp_path / "in.txt", tmp_path / "out.txt", lab._own_access()
         source.write_text("a line\n", encoding="utf-8")
         lab.create_connector("source", {"connector.class": "FileStreamSource", "file": source, "topic": "lines"})
         request = ("PUT", "/connectors/sink/config", {"connector.class": "FileStreamSink", "file": str(sink), "topics": "lines"})

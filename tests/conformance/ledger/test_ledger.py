@@ -152,7 +152,7 @@ def test_records_without_a_response_are_reported_as_in_doubt(lab: Lab, topic: st
     assert answers == [
         f"OK ledger {topic}: {counts}; producer shop: {counts}",
         "ERROR ledger: Usage: ledger TOPIC",
-        "ERROR ledger nothing: There is no topic 'nothing'.",
+        "ERROR ledger nothing: Topic 'nothing' does not exist.",
     ]
 
 

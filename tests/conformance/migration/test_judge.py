@@ -16,7 +16,7 @@ from tests.support.waiting import wait_for
 pytestmark = [pytest.mark.thorough, pytest.mark.expects_warnings, pytest.mark.timeout(600)]
 
 OPTIONS = (
-    "--zookeeper 1 --brokers 1 --controllers 1 --port 0 --orders --topic numbers:1 "
+    "--zookeeper 1 --brokers 1 --controllers 1 --port 0 --commands --topic numbers:1 "
     "--config broker.session.timeout.ms=2000 --config broker.heartbeat.interval.ms=250"
 )
 

@@ -29,8 +29,8 @@ def test_java_connects_with_the_copied_program_and_each_store(tmp_path: Path) ->
 
     with Lab(1, 1, tmp_path / "my cluster", secure=True) as lab:
         lab.create_topic("orders", 1)
-        program, changed, login = tmp_path / "Produce.java", tmp_path / "changed.properties", lab.access.login
-        program.write_text(LANGUAGES["Java"](Sample(lab.bootstrap_servers, "orders", access=lab.access)), encoding="utf-8")
+        program, changed, login = tmp_path / "Produce.java", tmp_path / "changed.properties", lab._own_access().login
+        program.write_text(LANGUAGES["Java"](Sample(lab.bootstrap_servers, "orders", access=lab._own_access())), encoding="utf-8")
         assert "written to orders-0@0" in run(*apache_kafka.java_client(str(program)))
         for name, kind in (("truststore.p12", "PKCS12\nssl.truststore.password=changeit"), ("ca.pem", "PEM")):
             changed.write_text(
@@ -38,7 +38,7 @@ def test_java_connects_with_the_copied_program_and_each_store(tmp_path: Path) ->
                 encoding="utf-8",
             )
             assert "orders" in topics(lab.bootstrap_servers, changed)
-        assert "orders" in topics(lab.own_bootstrap_servers, login.folder / "kafkalab-node.properties")
+        assert "orders" in topics(lab._own_bootstrap_servers, login.folder / "kafkalab-node.properties")
 
 
 @pytest.mark.parametrize(("kind", "algorithm"), [("JKS", "RSA"), ("JKS", "EC"), ("PKCS12", "RSA"), ("PKCS12", "EC")])

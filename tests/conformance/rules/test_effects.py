@@ -195,7 +195,7 @@ def test_text_commands_print_the_rule_id(lab: Lab) -> None:
     obey(lab, ["add-rule Produce hold times=1", "add-rule Prodce hold"], answers.append)
     assert answers == [
         f"OK add-rule Produce hold times=1: rule {lab.rules()[0].id}",
-        "ERROR add-rule Prodce hold: There is no API 'Prodce'. The nearest is Produce.",
+        "ERROR add-rule Prodce hold: Unknown API 'Prodce'. Did you mean Produce?",
     ]
 
 

@@ -76,7 +76,7 @@ def test_cuts_and_kills_work_and_lose_nothing(tmp_path: Path, protocol: str, mec
             wait_for(lambda: lab.describe().leader("orders", 0) == follower, "the failover")
             load.wait_for(20)
         check(lab.listeners["OPEN"], "orders", load)
-        assert protocol == "SSL" or lab.wait_for_levels(lambda levels: any(map(is_renewed_by_a_node, levels.values())), WAIT_S)
+        assert protocol == "SSL" or lab._wait_for_levels(lambda levels: any(map(is_renewed_by_a_node, levels.values())), WAIT_S)
 
 
 @pytest.mark.expects_warnings

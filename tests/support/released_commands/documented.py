@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-RELEASED = Path(__file__).parents[2] / "unit" / "compat" / "released-commands.txt"
+RELEASED = Path(__file__).parents[2] / "released" / "commands.txt"
 _SHELL_LANGUAGES = ("", "sh", "bash", "shell")
 _FENCE = re.compile(r"\s*`{3,}(\w*)")
 _PROGRAM = r"kafkalab|(?:kafka|connect|zookeeper)-[a-z2-]+\.sh"

@@ -105,7 +105,7 @@ def test_a_running_lab_has_imported_neither_typer_nor_pydantic() -> None:
 @pytest.mark.integration
 def test_help_and_version_are_fast_and_complete() -> None:
     done = python("-m", "kafkalab", "serve", "--help")
-    options = "--brokers --controllers --combined --port --data-dir --config --config-file --isolation --log-dirs --orders"
+    options = "--brokers --controllers --combined --port --data-dir --config --config-file --isolation --log-dirs --commands"
     for option in options.split():
         assert option in done.stdout
     assert python("-m", "kafkalab", "--version").stdout == f"kafkalab {__version__}\n"

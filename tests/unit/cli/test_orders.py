@@ -75,7 +75,7 @@ def test_every_text_command_is_answered_even_after_an_error(host: ClusterHost) -
     answers: list[str] = []
     obey(host, ["\n", "# a remark\n", "isolate  1 2\n", "kill 9\n", "nonsense\n", "kill 1\n", "heal\n"], answers.append)
     assert [answer.split(":")[0] for answer in answers] == ["OK isolate 1 2", "ERROR kill 9", "ERROR nonsense", "OK kill 1", "OK heal"]
-    assert "There is no node 9" in answers[1]
+    assert "Node 9 does not exist" in answers[1]
     assert host.describe().node(1).state == "killed"
 
 
@@ -88,7 +88,7 @@ def test_every_command_is_a_text_command(host: ClusterHost) -> None:
 @pytest.mark.integration
 @pytest.mark.skipif(sys.platform == "win32", reason="a process cannot handle SIGTERM on Windows")
 def test_a_served_cluster_takes_text_commands_on_stdin(tmp_path: Path) -> None:
-    command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", "2", "--controllers", "1", "--orders"]
+    command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", "2", "--controllers", "1", "--commands"]
     with subprocess.Popen(
         [*command, "--data-dir", str(tmp_path)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
     ) as process:
@@ -101,7 +101,7 @@ def test_a_served_cluster_takes_text_commands_on_stdin(tmp_path: Path) -> None:
             process.stdin.write(f"{order}\n")
             process.stdin.flush()
             answers.append(process.stdout.readline().strip())
-        assert answers[:2] == ["OK isolate 1 2", "OK heal"] and answers[2].startswith("ERROR kill 7: There is no node 7")
+        assert answers[:2] == ["OK isolate 1 2", "OK heal"] and answers[2].startswith("ERROR kill 7: Node 7 does not exist")
         # EOF on stdin does not stop the cluster.
         process.stdin.close()
         process.stdin = None

@@ -18,7 +18,7 @@ from kafkalab.client.configs import describe_topic
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.groups import Committed, commit_offsets, committed_offsets
 from kafkalab.client.topics import delete_records, write_first
-from kafkalab.copy import CopyError, CopyOptions, CopySide, CopyWish, plan_copy, run_copy, running, transfer
+from kafkalab.copy import CopyError, CopyOptions, CopySide, plan_copy, run_copy, running, transfer
 from kafkalab.copy.bookmarks import Bookmark, load_bookmarks, parse_bookmark, save_bookmarks
 from kafkalab.copy.service_topics import service_topics
 from kafkalab.engine.broker.apis import create_topics
@@ -356,18 +356,12 @@ def test_secure_clusters_with_acls_and_fewer_brokers():
             ]
             create_acls(both.here, acls)
             wait_for(lambda: all({*acls} <= {*describe_acls(both.here, node_id=broker_id)} for broker_id in source.broker_ids), "the ACLs")
-            files = ["--from-config", str(source.access.properties_file), "--to-config", str(target.access.properties_file)]
+            files = ["--from-config", str(source._own_access().properties_file), "--to-config", str(target._own_access().properties_file)]
             result = run(both, *files, "-t", "orders", "--records", "--acls", "--yes")
             assert result.exit_code == 0 and "lowered from 2 to 1" in result.stdout and "SCRAM credentials" in result.stdout
             assert {*acls} & {*describe_acls(both.there)} == {acls[0]}
             sent, arrived = (read_topic(lab.bootstrap_servers, "orders", security=lab.client_config()) for lab in (source, target))
             assert sent == arrived and len(sent[0]) == 10
-
-
-def test_the_former_names_of_the_options_still_work(pair):
-    pair.numbered("former", 1)
-    plan = plan_copy(CopySide.of(pair.source), CopySide.of(pair.target), wish=CopyWish(topics=["former"], last=1))
-    assert [topic.ranges for topic in plan.topics] == [{TopicPartition("former", 0): range(1)}]
 
 
 @pytest.mark.parametrize(("metadata", "problem"), [('{"format": 2}', "a newer version of KafkaLab"), ("", "would create duplicates")])

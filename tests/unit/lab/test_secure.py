@@ -90,7 +90,7 @@ def test_no_listener_serves_a_client_without_credentials(lab: Lab) -> None:
 
 @pytest.mark.integration
 def test_secrets_stay_in_files_of_the_owner(lab: Lab) -> None:
-    access = lab.access
+    access = lab._own_access()
     with KafkaClient(access.bootstrap_servers, "test", request_timeout_s=60, security=access.security) as client:
         body = {"resources": [{"resource_type": 4, "resource_name": "1", "configuration_keys": None}], "include_synonyms": True}
         values = [
@@ -150,7 +150,7 @@ def test_the_lab_needs_no_credentials_for_manually_configured_security() -> None
         client = {"security.protocol": "SASL_SSL", "sasl.mechanism": "SCRAM-SHA-256", "sasl.jaas.config": login}
         assert "orders" in topics_seen({"bootstrap.servers": lab.bootstrap_servers, **client, **STRANGER.trust_settings()})
         assert "orders" in topics_seen(lab.client_config()) and list(lab.listeners) == ["SASL_SSL"]
-        assert ClientSecurity.of_file(str(lab.access.own_properties_file)) == lab.access.security
+        assert ClientSecurity.of_file(str(lab._own_access().own_properties_file)) == lab._own_access().security
 
 
 @pytest.mark.parametrize("config", [{"listeners": "PLAINTEXT://127.0.0.1:0"}, {"ssl.keystore.location": "mine.jks"}])

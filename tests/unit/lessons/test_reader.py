@@ -3,9 +3,11 @@
 import codecs
 import re
 import sys
+from unittest.mock import Mock
 
 import pytest
 
+from kafkalab.engine.faults.classics import classic_rule
 from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
 from kafkalab.lessons.errors import LessonError
@@ -19,6 +21,12 @@ from kafkalab.workload.orders import CLIENT_ORDERS
 from tests.support.lessons import EXAMPLE, MANUAL_PAGE, lesson_file
 
 KOREAN = "# 브로커\n\n소개\n\n## 쓰기 {#write}\n\nHint: 힌트\n\n## 종료 {#kill}\n\nQuestion: {old}?\n\n- [ ] 가\n- [x] 나\n\nButton: 확인\n\nWait: 세션\n\nThen: 끝\n\n## 과제 {#task}\n"  # noqa: E501
+
+
+def test_a_lesson_file_may_have_the_former_name_of_a_fault(tmp_path):
+    (step,) = read_lesson(lesson_file(tmp_path, "# Title\n## Step\n~~~\nprepare: break-client lost-answer shop\n~~~\n")).steps
+    call = step.prepare[0].call(Mock())
+    assert classic_rule(call.args[0]) == classic_rule("lost-response")
 
 
 def test_the_manuals_example_is_read(tmp_path):

@@ -42,8 +42,8 @@ def test_clean(kafkalab, turn):
 
 @pytest.mark.kafkalab(fresh=True, config={"num.partitions": 5})
 def test_markers_are_merged(kafkalab, kafkalab_session):
-    assert {"num.partitions": "5", "message.max.bytes": "1000"}.items() <= kafkalab.options.config.items()
-    assert kafkalab_session.options.config["num.partitions"] == "4"
+    assert {"num.partitions": "5", "message.max.bytes": "1000"}.items() <= kafkalab._options.config.items()
+    assert kafkalab_session._options.config["num.partitions"] == "4"
 
 @pytest.mark.parametrize("turn", range(2))
 def test_no_rule_is_left(kafkalab, kafkalab_session, turn):
@@ -58,7 +58,7 @@ def test_failing(kafkalab):
     producer = Producer({"bootstrap.servers": kafkalab.bootstrap_servers, "client.id": "shop" + chr(27)})
     producer.produce("audit", bytes(2000), partition=0)
     producer.flush(60)
-    kafkalab.wait_for_levels(lambda levels: "GivenError(error='MESSAGE_TOO_LARGE'" in repr(levels), 60)
+    kafkalab._wait_for_levels(lambda levels: "GivenError(error='MESSAGE_TOO_LARGE'" in repr(levels), 60)
     kafkalab.add_rule("Produce", hold=True, times=1)
     producer.produce("audit", b"held", partition=0)
     kafkalab.wait_until_held(60)
@@ -87,11 +87,11 @@ FAST_MODE = """
 import pytest
 
 def test_on(kafkalab):
-    assert kafkalab.options.fast
+    assert kafkalab._options.fast
 
 @pytest.mark.kafkalab(fast=False)
 def test_off(kafkalab):
-    assert not kafkalab.options.fast
+    assert not kafkalab._options.fast
 """
 
 

@@ -179,7 +179,7 @@ def test_an_abandoned_transaction_does_not_time_out_in_the_next_test(pool: LabPo
 
 def test_only_the_last_clusters_are_kept(pool: LabPool) -> None:
     labs = [lend(pool, {**SMALL, "topics": {"orders": count + 1}}) for count in range(IDLE_MAX + 1)]
-    assert [lab.is_closing for lab in labs] == [True] + [False] * IDLE_MAX
+    assert [lab._closing.is_set() for lab in labs] == [True] + [False] * IDLE_MAX
 
 
 def test_the_next_user_sees_only_its_own_requests(pool: LabPool) -> None:

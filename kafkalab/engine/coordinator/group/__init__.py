@@ -5,7 +5,6 @@ Each broker has one :class:`GroupCoordinator`. The UI draws its state diagram fr
 
 from typing import TYPE_CHECKING
 
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit, PartitionOffset
 from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS, GroupState
@@ -25,5 +24,11 @@ __all__ = [
 
 
 if not TYPE_CHECKING:
-    # The app needs only this package's tables and decoders. Importing the whole coordinator would freeze it for a moment.
-    __getattr__ = deprecated_names(__name__, lazy={"GroupCoordinator": f"{__name__}.service"})
+
+    def __getattr__(name: str) -> object:
+        # The app needs only this package's tables and decoders. Importing the whole coordinator would freeze it for a moment.
+        if name != "GroupCoordinator":
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        from kafkalab.engine.coordinator.group.service import GroupCoordinator
+
+        return GroupCoordinator

@@ -3,16 +3,9 @@
 Each broker has one :class:`TransactionCoordinator`. The UI draws the transaction state diagram from the table in ``states.py``.
 """
 
-from typing import TYPE_CHECKING
-
-from kafkalab.compat.names import deprecated_names
 from kafkalab.engine.coordinator.transaction.service import TransactionCoordinator
 from kafkalab.engine.coordinator.transaction.shard import AddedPartitions
 from kafkalab.engine.coordinator.transaction.states import VALID_PREVIOUS, TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import ProducerIdAndEpoch
 
 __all__ = ["VALID_PREVIOUS", "AddedPartitions", "ProducerIdAndEpoch", "TransactionCoordinator", "TransactionState"]
-
-
-if not TYPE_CHECKING:
-    __getattr__ = deprecated_names(__name__)

@@ -36,7 +36,7 @@ class Description(NamedTuple):
     program: Program
     framework: str
     wrapper: str = ""
-    """The debugger or profiler that runs the program. Release 1.2 named the application after it."""
+    """The debugger or profiler that runs the program. Its name also selects the application."""
     start_id: str = ""
     """Set if KafkaLab has started the program."""
     given_name: str = ""

@@ -14,7 +14,6 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
@@ -42,7 +41,7 @@ from kafkalab.engine.zookeeper.znodes.writer import ZnodeWriter
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 ZOOKEEPER_METADATA_VERSION: Final = 21
 """3.9-IV0, the last metadata version that supports ZooKeeper."""

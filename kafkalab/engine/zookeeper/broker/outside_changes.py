@@ -19,7 +19,6 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.broker.apis.alter_partition_reassignments import reassign_one
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.texts import translatable
@@ -37,7 +36,7 @@ from kafkalab.engine.zookeeper.znodes.changes import ChangeFeed
 from kafkalab.engine.zookeeper.znodes.tree import TreeReading
 from kafkalab.engine.zookeeper.znodes.writer import ZnodeWriter
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 _WATCHED: Final = (
     paths.BROKER_IDS,

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicIdPartition
 from kafkalab.engine.common.time import Clock
@@ -23,7 +22,7 @@ from kafkalab.engine.protocol.network import Network
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import LeaderAndIsrResponse
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 INCREMENTAL: Final = 1
 FULL: Final = 2

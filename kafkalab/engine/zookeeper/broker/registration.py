@@ -10,7 +10,6 @@ import logging
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
@@ -22,7 +21,7 @@ from kafkalab.engine.zookeeper.znodes import paths
 from kafkalab.engine.zookeeper.znodes.tree import prepare_tree
 from kafkalab.engine.zookeeper.znodes.values import broker_value
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 RETRY_BACKOFF_MS: Final = 1_000.0
 NO_ZOOKEEPER: Final = translatable(

@@ -7,7 +7,6 @@ import logging
 from collections.abc import Callable, Collection, Iterable
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import CONFIG_BROKER, ConfigResource, MetadataDelta
 from kafkalab.engine.metadata.loader import MetadataLoader
@@ -18,7 +17,7 @@ from kafkalab.engine.zookeeper.znodes.changes import ChangeFeed
 from kafkalab.engine.zookeeper.znodes.settings import acls_by_path, differences, entity_path, owner_of, resource_path, token_path
 from kafkalab.engine.zookeeper.znodes.tree import CopiedTree, TreeReading, read_tree
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 READS_PER_CHANGE: Final = 3
 """The number of sequential ZooKeeper reads needed to process a config change. The broker lists the notifications, reads the new

@@ -14,7 +14,6 @@ from collections.abc import Callable, Iterable
 from enum import Enum
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.zookeeper.ensemble import wire
@@ -23,7 +22,7 @@ from kafkalab.engine.zookeeper.ensemble.wire import ANY_VERSION, OpCode, WatchEv
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 DEFAULT_PORT: Final = 2181
 REPLY_BYTES_MAX: Final = 64 * 1024 * 1024

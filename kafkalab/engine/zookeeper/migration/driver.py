@@ -16,7 +16,6 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.controller.activation import feature_records
 from kafkalab.engine.controller.controller import COPY_METADATA, QuorumController
@@ -54,7 +53,7 @@ from kafkalab.engine.zookeeper.znodes import paths, reader
 from kafkalab.engine.zookeeper.znodes.tree import CopiedTree, TreeReading, read_tree
 from kafkalab.engine.zookeeper.znodes.writer import ZnodeWriter
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 BOOTSTRAP_RECORDS: Final = (
     *feature_records({METADATA_VERSION_FEATURE: ZOOKEEPER_METADATA_VERSION}),

@@ -9,7 +9,6 @@ import logging
 import uuid
 from collections.abc import Container
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.ids import METADATA_TOPIC, METADATA_TOPIC_ID, ZERO_UUID
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.metadata.image import CONFIG_TOPIC, ConfigResource, MetadataImage, PartitionRegistration, TopicImage
@@ -26,7 +25,7 @@ from kafkalab.engine.zookeeper.znodes import paths, settings, values
 from kafkalab.engine.zookeeper.znodes.tree import CopiedTree, CopiedZnode
 from kafkalab.engine.zookeeper.znodes.values import StoredState, StoredTopic
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 
 def registered_brokers(tree: CopiedTree) -> dict[int, RegisterBrokerRecord]:

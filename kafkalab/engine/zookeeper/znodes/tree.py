@@ -5,13 +5,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from typing import NamedTuple
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.zookeeper.ensemble.client import OnWatch, ZooKeeperClient
 from kafkalab.engine.zookeeper.ensemble.wire import ANY_VERSION, ZkCode, ZkReply, ZnodeStat
 from kafkalab.engine.zookeeper.znodes import paths
 from kafkalab.engine.zookeeper.znodes.values import cluster_id_of, cluster_id_value
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 
 class CopiedZnode(NamedTuple):

@@ -15,7 +15,6 @@ import logging
 from collections.abc import Callable, Collection, Mapping
 from typing import Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.common.acls import Acl
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataDelta, MetadataImage, TopicImage
@@ -27,7 +26,7 @@ from kafkalab.engine.zookeeper.znodes.multis import FencedMultis
 from kafkalab.engine.zookeeper.znodes.tree import CopiedTree, CopiedZnode
 from kafkalab.engine.zookeeper.znodes.values import StoredState, StoredTopic
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 REQUEST_OVERHEAD_BYTES: Final = 1_024
 """The space reserved for overhead when writing a single znode, in bytes. The overhead consists of the controller epoch check, the chroot

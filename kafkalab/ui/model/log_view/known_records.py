@@ -78,7 +78,7 @@ class KnownRecords:
                 # Skip long keys. They are stored truncated, so two different keys could appear equal.
                 if offset < replica.high_watermark and len(cell.key) < KEY_BYTES_MAX:
                     newer[cell.key] = offset
-            cells.append(cell._replace(standing=standing, replaced_by=replaced_by))
+            cells.append(cell._replace(transaction_status=standing, replaced_by=replaced_by))
         # Return an empty offset range, because nothing was read from the log. Otherwise, any record that is not in the cache would be drawn
         # as a gap in the log.
         return Cells(tuple(reversed(cells)), 0, 0)
@@ -86,8 +86,8 @@ class KnownRecords:
 
 def _transaction_status(cell: RecordCell, replica: Replica) -> Standing:
     if cell.is_marker:
-        return cell.standing
+        return cell.transaction_status
     for transaction in replica.outline.transactions:
         if transaction.producer_id == cell.producer_id and transaction.first_offset <= cell.offset < transaction.end_offset:
             return "aborted" if transaction.is_aborted else "open"
-    return "committed" if cell.standing == "open" else cell.standing
+    return "committed" if cell.transaction_status == "open" else cell.transaction_status

@@ -163,7 +163,7 @@ class LogLane:
             # Use the record's own transaction status instead of inferring it from the offset. A transaction's offset range can also contain
             # records from other producers.
             kinds = [kind for kind in kinds if kind not in (RecordKind.OPEN, RecordKind.ABORTED)]
-            kinds += [_TRANSACTION_KINDS[cell.standing]] if cell.standing in _TRANSACTION_KINDS else []
+            kinds += [_TRANSACTION_KINDS[cell.transaction_status]] if cell.transaction_status in _TRANSACTION_KINDS else []
             kinds += [RecordKind.REPLACED] if cell.replaced_by >= 0 else []
         if (is_read and cell is None) or self.holes_within(offset, offset + 1):
             kinds.append(RecordKind.HOLE)
@@ -265,7 +265,7 @@ def text_of(data: bytes) -> str:
 def cell_words(cell: RecordCell) -> str:
     """A cell's label: the record key, or the value if there is no key."""
     if cell.is_marker:
-        return tr("commit", "marker") if cell.standing == "commit" else tr("abort", "marker")
+        return tr("commit", "marker") if cell.transaction_status == "commit" else tr("abort", "marker")
     words = text_of((cell.value or b"")[:KEY_CHARACTERS_MAX]) if cell.key is None else text_of(cell.key) or '""'
     return f"∅ {words}" if cell.is_tombstone else words
 

@@ -91,7 +91,9 @@ class RecordPane(QWidget):
         cell, topic = self._cell, self._context.cluster.topics.get(spot.partition.topic)
         if cell is None or cell.is_marker or topic is None or topic.internal:
             return None
-        return TracedRecord(*spot.partition, spot.offset, cell.timestamp, cell.leader_epoch, transaction=_TRANSACTIONS.get(cell.standing))
+        return TracedRecord(
+            *spot.partition, spot.offset, cell.timestamp, cell.leader_epoch, transaction=_TRANSACTIONS.get(cell.transaction_status)
+        )
 
     def _offer_traces(self) -> None:
         if self._traced is not None:

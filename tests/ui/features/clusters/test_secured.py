@@ -72,7 +72,7 @@ def test_views_traffic_and_programs_work(qtbot: QtBot, tmp_path: Path) -> None:
             form.properties.edit.setText(str(path))
             form.submit_button.click()
             yield lambda reason=reason: reason in form.status.text() and form.address.isEnabled()
-        form.properties.edit.setText(str(other.access.properties_file))
+        form.properties.edit.setText(str(other._own_access().properties_file))
         form.read_only.setChecked(False)
         form.submit_button.click()
         yield user.sees("Staging")
@@ -93,7 +93,7 @@ def test_the_copied_python_program_logs_in(tmp_path: Path, capsys: pytest.Captur
     with Lab(1, 1, tmp_path / "it's $mine", combined=True, secure=True) as lab:
         lab.create_topic("orders", 1)
         names: dict[str, object] = {}
-        exec(LANGUAGES["Python"](Sample(lab.bootstrap_servers, "orders", access=lab.access)), names)
+        exec(LANGUAGES["Python"](Sample(lab.bootstrap_servers, "orders", access=lab._own_access())), names)
         names.clear()
     assert "at offset 0" in capsys.readouterr().out
 

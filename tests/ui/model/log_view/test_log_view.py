@@ -235,7 +235,7 @@ def test_a_record_that_was_read_tells_whether_it_is_in_a_transaction(model: Clus
     lane = lane_of(model, 1)
     assert kinds(lane, 4, 5, 11, 14) == [RecordKind.ABORTED, RecordKind.REPLICATED, RecordKind.OPEN, RecordKind.REPLICATED]
     assert lane.kind_at(11, cell(11)) is RecordKind.REPLICATED, "of another producer"
-    assert lane.kind_at(14, cell(14, standing="open")) is RecordKind.OPEN
+    assert lane.kind_at(14, cell(14, transaction_status="open")) is RecordKind.OPEN
     assert "last stable offset 10" in [mark.words for mark in scene_of(model).marks]
 
 

@@ -115,6 +115,6 @@ def test_brokers_and_clients_log_in_with_variables_and_keep_no_secret(tmp_path: 
         assert produced.code == 0 and "config.providers" not in produced.err
         with KafkaClient(lab.bootstrap_servers, "test", security=ClientSecurity.of_file(client)) as attached:
             assert len(attached.retry(lambda: attached.topic("orders")).partitions) == 2
-        assert SECRET not in repr(lab.options)
+        assert SECRET not in repr(lab._options)
     assert SECRET not in caplog.text
     assert [path for path in (tmp_path / "data").rglob("*") if path.is_file() and SECRET.encode() in path.read_bytes()] == []

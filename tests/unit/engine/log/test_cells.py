@@ -45,7 +45,7 @@ def test_only_committed_records_replace(house: House) -> None:
     house.put(("a", "3"))
     house.high_watermark = 6
     found = read(house)
-    assert [cell.standing for cell in found.cells] == ["plain", "aborted", "abort", "open", "committed", "commit", "plain"]
+    assert [cell.transaction_status for cell in found.cells] == ["plain", "aborted", "abort", "open", "committed", "commit", "plain"]
     assert replaced(found) == {0: 4, 3: 4}
     assert [(cell.producer_id, cell.sequence, cell.leader_epoch) for cell in found.cells[:2]] == [(-1, -1, 3), (7, 5, 3)]
 

@@ -12,8 +12,8 @@ from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import State
 from kafkalab.engine.raft.voter_history import VoterHistory
 from kafkalab.engine.raft.voters import Voter, VoterKey, VoterSet
-from kafkalab.retired import MemoryQuorumStateStore
 from tests.support.fakes.manual_clock import ManualClock
+from tests.unit.engine.raft.memory_store import MemoryQuorumStateStore
 from tests.unit.engine.raft.simulation import FakeLog
 
 LISTENER = "CONTROLLER"

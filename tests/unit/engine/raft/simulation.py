@@ -23,9 +23,9 @@ from kafkalab.engine.raft import (
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from kafkalab.engine.raft.states import LeaderState
 from kafkalab.engine.record.batch import STAMP_BYTES, iter_headers, stamp
-from kafkalab.retired import MemoryQuorumStateStore
 from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
+from tests.unit.engine.raft.memory_store import MemoryQuorumStateStore
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk"
 

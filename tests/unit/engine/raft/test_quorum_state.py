@@ -7,8 +7,8 @@ from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.raft import ElectionState, RaftState
 from kafkalab.engine.raft.states import FollowerState, ResignedState, UnattachedState
 from kafkalab.engine.raft.voters import VoterKey
-from kafkalab.retired import MemoryQuorumStateStore
 from tests.unit.engine.raft.lone_member import LoneMember
+from tests.unit.engine.raft.memory_store import MemoryQuorumStateStore
 
 
 class ReadOnlyStore(MemoryQuorumStateStore):

@@ -13,16 +13,8 @@ from kafkalab.testing.audit.plans import TrialPlan
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(
-    ("given", "name"),
-    [
-        ("lost-answer", "lost-answer"),
-        ("lost-response", "lost-response"),
-        ("killed-leader, lost-answer", "lost-answer"),
-        ("all", "lost-response"),
-    ],
-)
-def test_the_case_has_the_name_that_the_user_gave(monkeypatch, tmp_path, given, name):
+@pytest.mark.parametrize("given", ["lost-response", "killed-leader, lost-response", "all"])
+def test_the_case_has_the_name_of_its_fault(monkeypatch, tmp_path, given):
     def run_first_fault(setup, faults, interrupted, **options):
         trial.run_once(setup, TrialPlan(faults[0], "Produce", MagicMock()), interrupted)
         yield from ()
@@ -36,4 +28,4 @@ def test_the_case_has_the_name_that_the_user_gave(monkeypatch, tmp_path, given, 
     monkeypatch.setattr(trial, "_run_application", run_application)
     CliRunner().invoke(commands, ["audit", "--fault", given, "--", sys.executable], catch_exceptions=False)
     setup, *_ = run_application.call_args.args
-    assert setup.templates["KAFKALAB_AUDIT_CASE"] == name
+    assert setup.templates["KAFKALAB_AUDIT_CASE"] == "lost-response"

@@ -73,7 +73,7 @@ def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
     report, junit = tmp_path / "audit.json", tmp_path / "audit.xml"
     for _ in ("new files", "its own reports"):
         files = ["--json", str(report), "--junit", str(junit)]
-        done = CliRunner().invoke(commands, ["audit", *options, *files, "--fault", "lost-answer", "--", sys.executable])
+        done = CliRunner().invoke(commands, ["audit", *options, *files, "--fault", "lost-response", "--", sys.executable])
         assert done.exit_code == status, done.output
     assert [case["verdict"] for case in json.loads(report.read_text(encoding="utf-8"))["cases"]] == [
         "passed",
@@ -85,5 +85,5 @@ def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
     )
     former_name = ElementTree.parse(junit).find(".//testcase[@name='lost-response']/properties/property[@name='former_name']")
     assert former_name.get("value") == "lost-answer"
-    assert "lost-response" in done.output and "lost-answer" not in done.output.partition("rerun:")[0]
+    assert "lost-response" in done.output and "lost-answer" not in done.output
     assert ("With --strict, a warning fails the case." in junit.read_text(encoding="utf-8")) == bool(status)

@@ -24,7 +24,9 @@ def test_audit_faults_are_the_presets_plus_two_node_faults() -> None:
     assert [classic_named(name) for name in list(FAULT)[:-2]] == list(CLASSICS.values())
     assert list(FAULT)[-2:] == ["killed-leader", "rolling-restart"]
     assert all(checked(fault.rule_for(api)).times == 1 and api in WORK_OF for fault in FAULTS for api in fault.apis)
-    assert faults_named(["killed-leader, lost-answer", "lost-response"]) == (FAULT["lost-response"], FAULT["killed-leader"])
+    assert faults_named(["killed-leader, lost-response", "lost-response"]) == (FAULT["lost-response"], FAULT["killed-leader"])
+    with pytest.raises(ValueError, match="Did you mean lost-response"):
+        faults_named(["lost-answer"])
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ JOBS = TopicPartition("jobs", 0)
 @pytest.mark.thorough
 @pytest.mark.expects_warnings
 def test_it_finishes_its_records_through_a_kill_of_the_leader() -> None:
-    with Lab(brokers=3, controllers=1, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
+    with Lab(brokers=3, controllers=1, config=CONFIG) as lab, closing(ProgramRoster(lab._own_access)) as roster:
         orders = ClientCommands(roster)
         lab.create_topic("jobs", partitions=1, replication_factor=3)
         orders.start_consumer("cook", "jobs", {**COOK, "work_ms": 10, "fails_on": "bad", "on_failure": "reject"})
@@ -65,7 +65,7 @@ def test_it_finishes_its_records_through_a_kill_of_the_leader() -> None:
 
 @pytest.mark.thorough
 def test_it_fails_with_the_reason_if_the_id_is_that_of_a_consumer_group() -> None:
-    with Lab(brokers=1, controllers=1, combined=True, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
+    with Lab(brokers=1, controllers=1, combined=True, config=CONFIG) as lab, closing(ProgramRoster(lab._own_access)) as roster:
         orders = ClientCommands(roster)
         lab.create_topic("jobs", partitions=1, replication_factor=1)
         orders.start_consumer("reader", "jobs", {"group.id": "cooks"})

@@ -13,14 +13,13 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Final
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.log.disk.storage import Done, Storage, StorageError
 from kafkalab.engine.log.files.damaged_files import damaged_path
 from kafkalab.engine.zookeeper.ensemble.zab.interface import COUNTER_BITS, ReplicatedState, ZabConfig
 from kafkalab.engine.zookeeper.ensemble.zab.proposals import Proposal, decode_proposals, encode_proposals
 from kafkalab.engine.zookeeper.ensemble.zab.transaction_log import NumberedFiles, ZabLog
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 FOLDER: Final = "zab-1"
 RECENT_MAX: Final = 500

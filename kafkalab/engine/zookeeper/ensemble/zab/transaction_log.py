@@ -14,12 +14,11 @@ from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
-from kafkalab.compat.modules import logger_name
 from kafkalab.engine.log.disk.storage import Done, Storage, StorageError
 from kafkalab.engine.log.files.damaged_files import damaged_path
 from kafkalab.engine.zookeeper.ensemble.zab.proposals import OVERHEAD_BYTES, Proposal, decode_proposals, encode_proposals, is_unfinished
 
-log = logging.getLogger(logger_name(__name__))
+log = logging.getLogger(__name__)
 
 
 class NumberedFiles:
