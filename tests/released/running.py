@@ -30,13 +30,21 @@ class Release(NamedTuple):
     """The reason for each test that fails on purpose."""
     not_run: Mapping[str, str]
     """The reason for each test that would hang because of a deliberate difference."""
+    replacements: Mapping[str, Mapping[str, str]]
+    """For each test file, the texts that use a former or internal name, and what replaces them."""
 
 
 def read_releases() -> dict[str, Release]:
     """Return the releases by version."""
     listed = tomllib.loads(RELEASES_FILE.read_text(encoding="utf-8"))
     return {
-        version: Release(release["commit"], [*listed["tests"], *release["tests"]], release["differences"], release["not_run"])
+        version: Release(
+            release["commit"],
+            [*listed["tests"], *release["tests"]],
+            release["differences"],
+            release["not_run"],
+            release["replacements"],
+        )
         for version, release in listed["releases"].items()
     }
 
@@ -49,6 +57,8 @@ def run_tests(release: Release, pytest_arguments: Sequence[str] = (), repository
     with tempfile.TemporaryDirectory(prefix="kafkalab-released-") as name:
         directory = Path(name).resolve()
         _unpack_without_code(release.commit, repository, directory)
+        for file_name, replacements in release.replacements.items():
+            _replace_texts(directory / file_name, replacements)
         shutil.copy(differences.__file__, directory / f"{differences.PLUGIN}.py")
         Path(directory, differences.REASONS_FILE).write_text(json.dumps(release._asdict()), encoding="utf-8")
         # Child processes, too, must find the release's tests first, and then the current code.
@@ -56,6 +66,15 @@ def run_tests(release: Release, pytest_arguments: Sequence[str] = (), repository
         options = ["-q", "-p", differences.PLUGIN, "-m", "not thorough and not oracle", *pytest_arguments]
         command = [sys.executable, "-m", "pytest", *options, *release.tests]
         return subprocess.run(command, cwd=directory, env=environment, check=False).returncode
+
+
+def _replace_texts(path: Path, replacements: Mapping[str, str]) -> None:
+    text = path.read_text(encoding="utf-8")
+    for old, new in replacements.items():
+        if old not in text:
+            raise ValueError(f"The release's {path.name} does not contain {old!r}.")
+        text = text.replace(old, new)
+    path.write_text(text, encoding="utf-8")
 
 
 def _unpack_without_code(commit: str, repository: Path, directory: Path) -> None:

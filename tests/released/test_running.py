@@ -37,10 +37,12 @@ def run(tmp_path, monkeypatch):
     code.write_text("KEPT = 1\nCHANGED = 2\n", encoding="utf-8")
     (tmp_path / "test_api.py").unlink()
 
-    def run(*names, not_run=(), commit="HEAD"):
+    def run(*names, not_run=(), commit="HEAD", replacements=()):
         differences = {f"test_api.py::{name}": "On purpose." for name in names}
         hanging = {f"test_api.py::{name}": "It would hang." for name in not_run}
-        return run_tests(Release(commit, ["test_api.py"], differences, hanging), ["-ra"], repository=tmp_path)
+        return run_tests(
+            Release(commit, ["test_api.py"], differences, hanging, {"test_api.py": dict(replacements)}), ["-ra"], repository=tmp_path
+        )
 
     return run
 
@@ -62,6 +64,15 @@ def test_exactly_the_listed_tests_must_fail(run, differences, status):
 def test_a_test_that_is_not_run_is_reported_with_its_reason(run, capfd):
     assert run("test_changed", not_run=["test_kept"]) == pytest.ExitCode.OK
     assert "It would hang." in capfd.readouterr().out
+
+
+def test_a_text_is_replaced_before_the_tests_run(run):
+    assert run(replacements={"CHANGED == 1": "CHANGED == 2"}) == pytest.ExitCode.OK
+
+
+def test_a_text_to_replace_must_exist(run):
+    with pytest.raises(ValueError, match="ABSENT"):
+        run(replacements={"ABSENT": ""})
 
 
 def test_a_missing_commit_is_an_error(run):
