@@ -20,7 +20,7 @@ from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.common.texts import counted
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
 from kafkalab.lab.errors import HostError
-from kafkalab.lab.loggers import SILENT, set_cluster_log_level
+from kafkalab.lab.loggers import SILENT, set_cluster_log_level, silent_cluster
 from kafkalab.lab.plan.ensemble import EnsembleOptions
 from kafkalab.lab.plan.layout import roles_of_nodes
 from kafkalab.lab.plan.settings import ensemble_settings, node_settings
@@ -170,10 +170,10 @@ def run(
     )
 
 
+# The timeline already contains the relevant events, and logging thousands of lines would slow down the runs.
+@silent_cluster()
 def simulate(options: SimulateOptions, say: Say) -> int:
     """Run a simulation for each seed, report failures, and return the exit status."""
-    # Disable engine logging. The timeline already contains the relevant events, and logging thousands of lines would slow down the runs.
-    set_cluster_log_level(SILENT)
     started_s = told_s = time.monotonic()
     totals = _Totals()
     for outcomes in _run_all(options):

@@ -15,6 +15,8 @@ from PySide6.QtCore import QCoreApplication, QEvent, QEventLoop, QSettings, QTim
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
+from kafkalab.client.security import ClusterAccess
+from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump
 from kafkalab.ui.main_window import MainWindow
@@ -47,11 +49,34 @@ class LiveWindow:
         self.context.registry[action].trigger()
 
 
+class _WindowHost:
+    """A lab, with the two members that the app's own hosts add for the window."""
+
+    def __init__(self, lab: Lab) -> None:
+        self._lab = lab
+
+    def __getattr__(self, name: str) -> object:
+        return getattr(self._lab, name)
+
+    @property
+    def __class__(self) -> type:
+        # The window asks isinstance whether its host has a cluster's queries.
+        return type(self._lab)
+
+    @property
+    def access(self) -> ClusterAccess:
+        return self._lab._own_access()
+
+    @property
+    def reach(self) -> tuple[ListenerReach, ...]:
+        return self._lab._reach()
+
+
 @contextmanager
 def open_window(lab: Lab, folder: Path) -> Iterator[LiveWindow]:
     """Show a 1366 x 768 window that stores its settings in ``folder``."""
     model = ClusterModel()
-    gateway = CommandGateway(lab, Workload, node_name=model.node_name)
+    gateway = CommandGateway(_WindowHost(lab), Workload, node_name=model.node_name)
     window = MainWindow(model, gateway, QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat))
     reader = lab.hub.open_reader()
     pump = EventPump(reader, window.history, parent=window)

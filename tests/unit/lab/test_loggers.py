@@ -2,11 +2,14 @@
 
 import logging
 
+import pytest
+
 from kafkalab.lab.loggers import silent_cluster
 
 OF_CLUSTER = ("kafkalab.engine.events", "kafkalab.lab.nodes.node_supervisor", "kafkalab.host.api", "kafkalab.analysis.findings.examiner")
 
 
+@pytest.mark.expects_warnings
 def test_a_silent_cluster_leaves_other_warnings_and_restores_its_levels(caplog):
     caplog.set_level(logging.WARNING, "kafkalab")
     with silent_cluster():

@@ -1,7 +1,6 @@
 """Tests for recording live and simulated clusters."""
 
 import importlib
-import logging
 import subprocess
 import sys
 from pathlib import Path
@@ -191,15 +190,13 @@ def test_a_scenario_is_recorded_with_its_commands_and_faults(path: Path) -> None
     assert any(frame.levels.get(LinksKey()) for frame in opened.frames())
 
 
-def test_the_first_failing_seed_is_recorded(path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture) -> None:
+def test_the_first_failing_seed_is_recorded(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     wrong_seeds, recorded = set[int](), []
 
     def run(seed: int, settings: RunSettings, record: Path | None = None) -> RunOutcomes:
         recorded.extend([(seed, record)] if record else [])
         return RunOutcomes(seed, SimulationFailed("error", "", seed=seed, at_ms=0) if seed in wrong_seeds else None)
 
-    # The command silences this logger; the fixture restores it.
-    caplog.set_level(logging.CRITICAL, "kafkalab.engine")
     monkeypatch.setattr(importlib.import_module("kafkalab.cli.simulate"), "run_seed", run)
     words = ["simulate", "--seeds", "3", "--jobs", "1", "--no-shrink", "--record", str(path)]
     assert "No seed failed, so nothing was recorded." in CliRunner().invoke(commands, words).output and not recorded
