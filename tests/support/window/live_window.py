@@ -49,7 +49,7 @@ class LiveWindow:
         self.context.registry[action].trigger()
 
 
-class _WindowHost:
+class WindowHost:
     """A lab, with the two members that the app's own hosts add for the window."""
 
     def __init__(self, lab: Lab) -> None:
@@ -76,7 +76,7 @@ class _WindowHost:
 def open_window(lab: Lab, folder: Path) -> Iterator[LiveWindow]:
     """Show a 1366 x 768 window that stores its settings in ``folder``."""
     model = ClusterModel()
-    gateway = CommandGateway(_WindowHost(lab), Workload, node_name=model.node_name)
+    gateway = CommandGateway(WindowHost(lab), Workload, node_name=model.node_name)
     window = MainWindow(model, gateway, QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat))
     reader = lab.hub.open_reader()
     pump = EventPump(reader, window.history, parent=window)

@@ -41,6 +41,7 @@ from kafkalab.ui.shell.parts.stage import CLIENT, CLIENTS, FLOW
 from kafkalab.ui.shell.services.flow import FLOW_TAB
 from tests.support.http_calls import call
 from tests.support.waiting import WAIT_S, wait_for
+from tests.support.window.live_window import WindowHost
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 from tests.ui.window.fakes import NotingHost
@@ -380,7 +381,7 @@ def start_service(stack: ExitStack, lab: Lab, script: Path) -> subprocess.Popen[
 def test_a_pipeline_has_the_same_statuses_everywhere(qapp: QApplication, tmp_path: Path) -> None:
     with ExitStack() as stack:
         lab = stack.enter_context(Lab(brokers=1, controllers=1, combined=True, config=TEST_SETTINGS, control=True))
-        window = stack.enter_context(hand_fed_window(lab, tmp_path))
+        window = stack.enter_context(hand_fed_window(WindowHost(lab), tmp_path))
         reader = stack.enter_context(closing(lab.hub.open_reader()))
 
         def agreed(expected: dict[str, tuple[str, int | None]]) -> list[ApplicationSummary] | None:

@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.workload.traffic import Workload
+from tests.support.window.live_window import WindowHost
 from tests.support.window.rewinding import RewindJudge, feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 from tests.ui.window.fakes import NotingHost
@@ -72,7 +73,7 @@ def test_rewind_reproduces_every_page_of_a_real_cluster(qapp: QApplication, tmp_
     rng = Random(SEED)
     with (
         Lab(brokers=3, controllers=3, port=0, config=CONFIG, schema_registry=True) as lab,
-        hand_fed_window(lab, tmp_path) as window,
+        hand_fed_window(WindowHost(lab), tmp_path) as window,
         ThreadPoolExecutor() as pool,
     ):
         reader, traffic, judge = lab.hub.open_reader(), Workload(lab.bootstrap_servers), RewindJudge(window)

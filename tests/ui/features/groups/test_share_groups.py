@@ -22,6 +22,7 @@ from kafkalab.ui.shell.parts.stage import GROUP
 from tests.support.clusters.share_lab import share_lab
 from tests.support.waiting import wait_for
 from tests.support.window.accessibility import obstacles
+from tests.support.window.live_window import WindowHost
 from tests.support.window.rewinding import RewindJudge, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
@@ -71,7 +72,7 @@ def test_the_lane_of_a_share_group_has_the_states_of_its_leaders_epoch() -> None
 
 @pytest.mark.thorough
 def test_the_pages_of_a_real_share_group_rewind(qapp: QApplication, tmp_path: Path) -> None:
-    with share_lab(lock_ms=60_000) as (lab, join, write), hand_fed_window(lab, tmp_path) as window:
+    with share_lab(lock_ms=60_000) as (lab, join, write), hand_fed_window(WindowHost(lab), tmp_path) as window:
         reader, judge, model = lab.hub.open_reader(), RewindJudge(window), window.cluster
 
         def pump_until(holds: Callable[[], object]) -> None:
