@@ -1,4 +1,4 @@
-"""Adds the documented names, telemetry classes, kinds of finding and documented commands to the compatibility tests' data.
+"""Adds the documented names and commands, the telemetry classes and the kinds of finding to the compatibility tests' data.
 
 Run ``python -m tests.support.record_release`` once for each release. Existing entries are never removed.
 """
