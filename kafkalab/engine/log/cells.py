@@ -23,7 +23,7 @@ searching for newer records with the same keys.
 SEARCHED_RECORDS_MAX: Final = 50_000
 _RECORDS_PER_HEADER: Final = 4
 
-Standing = Literal["plain", "committed", "open", "aborted", "commit", "abort"]
+CellStatus = Literal["plain", "committed", "open", "aborted", "commit", "abort"]
 """A record's transaction status. A record is non-transactional, belongs to a transaction (committed, open or aborted), or is a transaction
 marker.
 """
@@ -43,7 +43,7 @@ class RecordCell(NamedTuple):
     producer_epoch: int = -1
     sequence: int = NO_SEQUENCE
     batch_offset: int = -1  # the base offset of the batch that contains the record
-    transaction_status: Standing = "plain"
+    transaction_status: CellStatus = "plain"
     replaced_by: int = -1  # in a compacted topic, the offset of the next committed record with the same key
 
     @property
@@ -86,14 +86,14 @@ def read_cells(read: Callable[[int], LogPiece], first_offset: int, end_offset: i
         if bytes_left <= 0:
             end_offset = header.base_offset
             break
-        standing = _transaction_status(part, header)
+        status = _transaction_status(part, header)
         for record in records_of(part.data, at, header):
             bytes_left -= len(record.key or b"") + len(record.value or b"")
             if record.offset >= end_offset:
                 break
             if record.offset >= first_offset:
-                cells.append(_cell(record, header, standing))
-                if piece.is_compacted and record.key is not None and not header.is_control and standing != "aborted":
+                cells.append(_cell(record, header, status))
+                if piece.is_compacted and record.key is not None and not header.is_control and status != "aborted":
                     search.add(record.key, record.offset)
     is_cut = not search.run(_batches(read, piece, piece.high_watermark))
     return Cells(tuple(cell._replace(replaced_by=search.found.get(cell.offset, -1)) for cell in cells), first_offset, end_offset, is_cut)
@@ -116,7 +116,7 @@ def _batches(read: Callable[[int], LogPiece], piece: LogPiece, end_offset: int) 
         piece = read(next_offset)
 
 
-def _transaction_status(piece: LogPiece, header: BatchHeader) -> Standing:
+def _transaction_status(piece: LogPiece, header: BatchHeader) -> CellStatus:
     if not header.is_transactional:
         return "plain"
     producer_id, offset = header.producer_id, header.base_offset
@@ -125,10 +125,10 @@ def _transaction_status(piece: LogPiece, header: BatchHeader) -> Standing:
     return "open" if any(open_id == producer_id and first <= offset for open_id, first in piece.open_since) else "committed"
 
 
-def _cell(record: Record, header: BatchHeader, standing: Standing) -> RecordCell:
+def _cell(record: Record, header: BatchHeader, status: CellStatus) -> RecordCell:
     key, value = record.key, record.value
     if header.is_control:
-        standing = "abort" if decode_key(key) is ControlType.ABORT else "commit"
+        status = "abort" if decode_key(key) is ControlType.ABORT else "commit"
     has_sequence = header.base_sequence != NO_SEQUENCE
     return RecordCell(
         offset=record.offset,
@@ -142,7 +142,7 @@ def _cell(record: Record, header: BatchHeader, standing: Standing) -> RecordCell
         producer_epoch=header.producer_epoch,
         sequence=(header.base_sequence + record.offset - header.base_offset) & SEQUENCE_MAX if has_sequence else NO_SEQUENCE,
         batch_offset=header.base_offset,
-        transaction_status=standing,
+        transaction_status=status,
     )
 
 

@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Final
 
 from kafkalab.analysis.requests.transfers import Write
-from kafkalab.engine.log.cells import KEY_BYTES_MAX, Cells, RecordCell, Standing
+from kafkalab.engine.log.cells import KEY_BYTES_MAX, Cells, CellStatus, RecordCell
 from kafkalab.ui.model.core.entities import Partition, Replica
 from kafkalab.ui.model.log_view.divergence import diverges_at
 
@@ -71,20 +71,20 @@ class KnownRecords:
         for offset in reversed(range(offsets.start, min(offsets.stop, replica.log_end_offset))):
             if (cell := self.find(topic_id, partition, replica, offset, writes)) is None:
                 continue
-            standing = _transaction_status(cell, replica)
+            status = _transaction_status(cell, replica)
             replaced_by = cell.replaced_by if cell.replaced_by < replica.high_watermark else -1
-            if replica.outline.cleaner is not None and cell.key is not None and standing in ("plain", "committed"):
+            if replica.outline.cleaner is not None and cell.key is not None and status in ("plain", "committed"):
                 replaced_by = newer.get(cell.key, replaced_by)
                 # Skip long keys. They are stored truncated, so two different keys could appear equal.
                 if offset < replica.high_watermark and len(cell.key) < KEY_BYTES_MAX:
                     newer[cell.key] = offset
-            cells.append(cell._replace(transaction_status=standing, replaced_by=replaced_by))
+            cells.append(cell._replace(transaction_status=status, replaced_by=replaced_by))
         # Return an empty offset range, because nothing was read from the log. Otherwise, any record that is not in the cache would be drawn
         # as a gap in the log.
         return Cells(tuple(reversed(cells)), 0, 0)
 
 
-def _transaction_status(cell: RecordCell, replica: Replica) -> Standing:
+def _transaction_status(cell: RecordCell, replica: Replica) -> CellStatus:
     if cell.is_marker:
         return cell.transaction_status
     for transaction in replica.outline.transactions:
