@@ -1,0 +1,1 @@
+"""Record batches as Kafka sends and stores them. Start at batch.py."""

@@ -1,0 +1,1 @@
+"""Authentication and authorization. Start at mechanism.py for SASL, and at authorizer.py for ACLs."""

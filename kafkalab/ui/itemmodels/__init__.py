@@ -1,0 +1,1 @@
+"""Rows for the window's tables, sidebar, inspector and palette. Start at tables.py."""

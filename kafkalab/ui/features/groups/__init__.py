@@ -1,0 +1,1 @@
+"""Consumer groups: their table, offsets and rebalances. Start at feature.py."""

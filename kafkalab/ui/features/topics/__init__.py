@@ -1,0 +1,1 @@
+"""Topics: their table, partitions, replicas and segments. Start at feature.py."""

@@ -1,0 +1,1 @@
+"""Turns events into the timeline's rows. Start at rows.py; each other module covers one subject."""
