@@ -210,6 +210,7 @@ class _Rewinds:
     odd_offset: int | None = None  # the offset of that record
     last_records: int = 1  # how many records the last fetch from the offset returned
     repeated_records: int = 1  # how many of them the fetch before it returned too
+    members: frozenset[str] | None = None  # the members of the consumer's groups at its last rewind
 
 
 class SameOffset(ClientDiagnosis):
@@ -280,6 +281,12 @@ class SameOffset(ClientDiagnosis):
         known.last_offset = offset
         if offset != known.offset:
             return
+        # Faust seeks back several times in each rebalance. A consumer that rejoins to retry a record does not change the members.
+        members = self._fellow_members(seen)
+        if known.members not in (None, members) and known.times < self.TIMES_MIN:
+            known.times = 0
+            known.first_ms = seen.at_ms
+        known.members = members
         known.times += 1
         # A batch can start before the offset that was asked for.
         records = max(1, part.record_count - max(0, offset - part.batches[0].header.base_offset))
@@ -292,6 +299,12 @@ class SameOffset(ClientDiagnosis):
                 known.odd_offset = odd.offset
         if known.times >= self.TIMES_MIN:
             self._report(seen, part, known)
+
+    def _fellow_members(self, seen: Seen) -> frozenset[str]:
+        """Return the member ids in a client's groups, or none while it is the only member. A lone member's id changes if it rejoins."""
+        names = {member.group for member in self.cluster.members.of_client(seen.client, seen.at_ms)}
+        groups = [self.cluster.groups[name] for name in names if name in self.cluster.groups]
+        return frozenset(member.member_id for group in groups if len(group.members) > 1 for member in group.members)
 
     def _report(self, seen: Seen, part: PartitionFacts, rewinds: _Rewinds) -> None:
         client = seen.client

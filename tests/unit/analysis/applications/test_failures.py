@@ -1,5 +1,6 @@
 """Tests for the fate of a retried record, on a simulated clock."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -39,6 +40,24 @@ def test_the_finding_points_to_the_unusual_record_of_a_batch_that_is_retried(wor
         world.position = world.committed
         world.run(1, world.fetch)
     assert world.findings["same-offset"].offset == offset
+
+
+@pytest.mark.parametrize(("has_other_members", "is_reported"), [(True, False), (False, True)])
+def test_seeking_back_as_members_come_and_go_is_no_retry(world, has_other_members, is_reported):
+    world.diagnoses.append(SameOffset(world.cluster))
+    world.join()
+    world.work(3)
+    world.write(GOOD, GOOD)
+    for attempt in range(8):
+        if attempt in (3, 6):
+            world.join()
+        if has_other_members and attempt == 3:
+            group = world.cluster.groups[world.group_id]
+            newcomer = replace(group.members[0], member_id="second")
+            world.cluster.groups[world.group_id] = replace(group, members=(*group.members, newcomer))
+        world.position = world.committed
+        world.run(1, world.fetch)
+    assert ("same-offset" in world.findings) == is_reported
 
 
 @pytest.mark.parametrize(("software", "is_offered"), [("apache-kafka-java", False), ("kafka-python", True)])
