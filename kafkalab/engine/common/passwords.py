@@ -60,6 +60,8 @@ _ASSIGNMENT: Final = re.compile(r"(?<![\w.-])([\w.-]+)=(?!(?:true|false)(?:,|$))
 _USER_AND_PASSWORD: Final = re.compile(r"[^:]+:(?!\d+$|//)(.+)")
 _ATTACHED_PASSWORD: Final = re.compile(r"-p(?![a-z_=.-]*$|[\d:.=]*$|[a-z-]*=)(.{6,})")
 """As for mysql. It is neither an option such as ``-profile``, nor a port."""
+_PLACEHOLDER: Final = re.compile(r"PASSWORD\]?")
+"""Stands for the user's password in the commands and configs that KafkaLab's own advice shows."""
 _SCRIPT_OPTIONS: Final = ("-c", "-lc", "/c")
 
 
@@ -79,7 +81,7 @@ def find_passwords(text: str) -> list[Span]:
         span = Span(*found.span(found.lastindex or 0))
         if found.lastgroup == "bare":
             span = Span(span.start, _end_of_bare_value(found))
-        if span.start < span.end:
+        if span.start < span.end and not _PLACEHOLDER.fullmatch(text, span.start, span.end):
             spans[span] = None
         # In "password": "my-secret", "user", the value is not the name of a second secret.
         opening = _FIELD_OPENING.search(text, found.start(), span.start)

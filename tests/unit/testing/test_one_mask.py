@@ -197,3 +197,8 @@ def test_requested_output_and_records_are_not_masked():
 def test_ordinary_short_options_are_not_masked(words):
     assert own_secrets().mask_command(words) == words
     assert own_secrets().mask(" ".join(words)) == " ".join(words)
+
+
+def test_the_placeholder_in_advice_is_not_masked():
+    for advice in ("--add-config 'SCRAM-SHA-256=[password=PASSWORD]'.", 'required username="NAME" password="PASSWORD";'):
+        assert own_secrets().mask(advice) == advice
