@@ -193,6 +193,8 @@ def test_znodes_match_apache_kafka_and_are_readable_by_both(zookeeper: str, tmp_
     # the epoch only when the reassignment completes.
     epochs = {kind: tree["/brokers/topics/moved/partitions/0/state"][0].pop("leader_epoch") for kind, tree in trees.items()}
     assert 0 < epochs["ours"] <= epochs["apache"]
+    # On a busy machine, either broker can be the controller.
+    assert {tree["/controller"][0].pop("brokerid") for tree in trees.values()} <= {1, 2}
     assert trees["ours"] == trees["apache"]
     assert told["ours"] == told["apache"]
     assert len(trees["ours"]) > 80
