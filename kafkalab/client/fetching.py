@@ -61,7 +61,7 @@ def stable_end(result: FetchResponse.Partition) -> int:
 
 
 def emptied_by_compaction(client: KafkaClient, leader: int, stable_ends: Mapping[TopicPartition, int]) -> set[TopicPartition]:
-    """Of some partitions whose ``read_committed`` fetch was empty, return those that have nothing left before their stable ends.
+    """Return the partitions that have no records left before their last stable offsets. Each one's ``read_committed`` fetch was empty.
 
     Older brokers' compaction can remove a log's last batches. That is assumed only if the topic is compacted and not tiered, and if the
     last offset is empty too.

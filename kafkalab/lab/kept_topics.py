@@ -38,7 +38,10 @@ def find_kept_topics(client: KafkaClient, names: Collection[str]) -> KeptTopics:
     of_connectors: set[str] = set()
     of_schemas: set[str] = set()
     for partition, log in log_ranges(client, partitions).items():
-        for record in client.retry(partial(_first_records, client, partition, log.start)) if log else ():
+        if not log:
+            continue
+        records = client.retry(partial(_first_records, client, partition, log.start))
+        for record in records:
             if store_of(record.key, record.value) in (Store.CONFIGS, Store.STATUSES):
                 of_connectors.add(partition.topic)
             elif (record.key or b"").startswith(_SCHEMA_KEY_START):

@@ -29,7 +29,7 @@ PARTS: Final = ("pass", "pw", "secret", "token", "key", "credential", "info", "d
 
 _VARIABLE: Final = re.compile(rf"(?:{_WORDS})(?![a-z])|(?:{NAME_END}|.pwd(?<!oldpwd))$|^KAFKALAB_PYTHON_HOOK$", re.IGNORECASE)
 _WEBHOOK: Final = re.compile(r"webhook(?:[._-]ur[il])?$", re.IGNORECASE)
-"""Whoever knows a webhook's URL can use it."""
+"""A webhook's URL is a secret, because a caller needs nothing else to post to it."""
 _OPTION: Final = re.compile(OPTION, re.IGNORECASE)
 
 

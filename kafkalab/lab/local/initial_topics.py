@@ -16,7 +16,6 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import CreateTopicsRequest
 
 TOPICS_PER_REQUEST: Final = 50
-"""Few enough for the brokers to keep up their heartbeats while they create the files."""
 
 
 def create_together(client: KafkaClient, topics: Sequence[NewTopic]) -> set[str]:

@@ -83,7 +83,8 @@ def test_a_change_uses_the_variable_if_all_of_it_names_an_own_cluster(named, is_
     else:
         monkeypatch.setenv(OWN_CLUSTER_VARIABLE, "127.0.0.1:1,lab:2")
     monkeypatch.setenv(VARIABLE, named)
-    assert choice("topics --delete --topic a").address == (named if is_used else "")
+    expected = named if is_used else ""
+    assert choice("topics --delete --topic a").address == expected
 
 
 @pytest.mark.integration
