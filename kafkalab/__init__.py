@@ -16,14 +16,7 @@ from kafkalab.version import __version__
 if TYPE_CHECKING:
     from kafkalab.analysis.ledger.statement import GroupLedger, LedgerCount, ProducerLedger, TopicLedger
     from kafkalab.analysis.trace.results import Trace, TracedField, TracedReader, TracedRecord
-    from kafkalab.engine.common.config import ConfigError
-    from kafkalab.engine.common.errors import Errors
-    from kafkalab.engine.telemetry.findings import Finding
-    from kafkalab.engine.telemetry.java import JavaProgram
-    from kafkalab.engine.telemetry.ledger import LedgerEntry
-    from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
-    from kafkalab.host.api import Lab
-    from kafkalab.lab.errors import (
+    from kafkalab.cluster.errors import (
         ClusterStartError,
         DataDirInUse,
         FilterWarning,
@@ -32,8 +25,8 @@ if TYPE_CHECKING:
         RequestRejected,
         RuleRejected,
     )
-    from kafkalab.lab.nodes.rule_control import AddedRule
-    from kafkalab.lab.snapshot import (
+    from kafkalab.cluster.nodes.rule_control import AddedRule
+    from kafkalab.cluster.snapshot import (
         ClusterSnapshot,
         GroupMemberSnapshot,
         GroupSnapshot,
@@ -42,6 +35,13 @@ if TYPE_CHECKING:
         ReplicaSnapshot,
         TopicSnapshot,
     )
+    from kafkalab.engine.common.config import ConfigError
+    from kafkalab.engine.common.errors import Errors
+    from kafkalab.engine.telemetry.findings import Finding
+    from kafkalab.engine.telemetry.java import JavaProgram
+    from kafkalab.engine.telemetry.ledger import LedgerEntry
+    from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
+    from kafkalab.host.api import Lab
     from kafkalab.records.finding import TopicRecord
 
 __all__ = [
@@ -82,14 +82,14 @@ __all__ = [
 _MODULES = (
     "kafkalab.engine.common.errors",
     "kafkalab.engine.common.config",
-    "kafkalab.lab.errors",
-    "kafkalab.lab.snapshot",
+    "kafkalab.cluster.errors",
+    "kafkalab.cluster.snapshot",
     "kafkalab.engine.telemetry.findings",
     "kafkalab.engine.telemetry.java",
     "kafkalab.engine.telemetry.ledger",
     "kafkalab.engine.telemetry.rules",
     "kafkalab.analysis.trace.results",
-    "kafkalab.lab.nodes.rule_control",
+    "kafkalab.cluster.nodes.rule_control",
     "kafkalab.host.api",
     "kafkalab.analysis.ledger.statement",
     "kafkalab.records.finding",

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from kafkalab.lab.attached.focus import ALL_OFFSETS, TOPICS_NAMED_MAX, Aspect, Focus
+from kafkalab.cluster.attached.focus import ALL_OFFSETS, TOPICS_NAMED_MAX, Aspect, Focus
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link, LinkKind
 from kafkalab.ui.shell.parts.stage import CLIENTS, CLUSTER, FLOW, NODE, TOPIC, TOPICS

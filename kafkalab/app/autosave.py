@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import QObject, QTimer
 
 from kafkalab.app.session import Session
-from kafkalab.lab.data_dir.json_file import UnusableFile
+from kafkalab.cluster.data_dir.json_file import UnusableFile
 
 _log = logging.getLogger(__name__)
 

@@ -4,7 +4,7 @@ from typing import Final
 
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
-from kafkalab.lab.containers.docker.up import UpPlan
+from kafkalab.cluster.containers.docker.up import UpPlan
 from kafkalab.runner.compose.node_mirror import CallCluster
 from kafkalab.runner.compose.up import UpResult, UpRun
 from kafkalab.ui.features.runs.project_start import ProjectStart

@@ -10,25 +10,25 @@ from typing import TYPE_CHECKING, Any
 
 from kafkalab.app.places import with_folder
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
+from kafkalab.cluster.attached.focus import ALL_OFFSETS, Focus
+from kafkalab.cluster.commands.cluster import ForwardedCommands
+from kafkalab.cluster.errors import ClusterStartError, HostError
+from kafkalab.cluster.interface import ClusterProxy
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.attached.focus import ALL_OFFSETS, Focus
-from kafkalab.lab.commands.cluster import ForwardedCommands
-from kafkalab.lab.errors import ClusterStartError, HostError
-from kafkalab.lab.interface import ClusterProxy
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.ui.model.core.attachment import Attachment
 
 if TYPE_CHECKING:
     from kafkalab.analysis.trace.results import Trace
+    from kafkalab.cluster.attached.host import AttachedCluster
+    from kafkalab.cluster.command import Call
     from kafkalab.engine.telemetry.hub import HubSubscription
-    from kafkalab.lab.attached.host import AttachedCluster
-    from kafkalab.lab.command import Call
 
 
 class DeferredReader:
@@ -239,7 +239,7 @@ class AttachedHost(ForwardedCommands):
 
     def start(self) -> None:
         """Start polling the external cluster. Its availability is reported through telemetry."""
-        from kafkalab.lab.attached.host import AttachedCluster
+        from kafkalab.cluster.attached.host import AttachedCluster
 
         with self._starting:
             if self._cluster is None and not self._is_closed:

@@ -3,9 +3,9 @@
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.saved.entry import SavedCluster
-from kafkalab.lab.saved.library import DEFAULT_KEY, Library
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.saved.entry import SavedCluster
+from kafkalab.cluster.saved.library import DEFAULT_KEY, Library
 from kafkalab.ui.bridge.saved_clusters import Switcher, tell_window
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr, tr_message

@@ -9,10 +9,10 @@ from pathlib import Path
 from PySide6.QtCore import QObject, Qt, Signal
 
 from kafkalab.app.hosts import DeferredReader, RestartableHost
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, roles_of_nodes
+from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.plan.layout import BROKER, CONTROLLER, roles_of_nodes
-from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.play import first_view

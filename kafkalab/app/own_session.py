@@ -18,15 +18,15 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.app.hosts import DeferredReader, RestartableHost
 from kafkalab.app.places import folder_of
 from kafkalab.app.session import Session
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.data_dir.traffic_state import TrafficState, read_traffic_state
+from kafkalab.cluster.errors import DataDirInUse, HostError, PortInUse, ZooKeeperPortInUse
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan
+from kafkalab.cluster.processes.child_process import ChildProcess
+from kafkalab.cluster.saved.folders import is_of_kafka
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, running_labs, why_incompatible
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.lab.command import Call
-from kafkalab.lab.data_dir.traffic_state import TrafficState, read_traffic_state
-from kafkalab.lab.errors import DataDirInUse, HostError, PortInUse, ZooKeeperPortInUse
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan
-from kafkalab.lab.processes.child_process import ChildProcess
-from kafkalab.lab.saved.folders import is_of_kafka
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher, lab_entry
 from kafkalab.ui.bridge.settings import IDENTIFY_PROCESSES, REMOVE_EXITED_MEMBERS
@@ -49,7 +49,7 @@ def _find_kafka_node(folder: Path) -> ClusterPlan | None:
     known = remembered_plan(folder)
     if not is_of_kafka(folder) or (known is not None and not known.is_left_by_kafka):
         return None
-    from kafkalab.lab.data_dir.kafka_folder import find_kafka_node
+    from kafkalab.cluster.data_dir.kafka_folder import find_kafka_node
 
     return find_kafka_node(folder)
 
@@ -112,7 +112,7 @@ class DesktopApp(Session):
         self._socket.listen(folder_of(self.host.options))
 
     def _start_requested_services(self, request: bytes) -> bool:
-        from kafkalab.lab.project.start_request import decode_request
+        from kafkalab.cluster.project.start_request import decode_request
 
         try:
             start = decode_request(request)

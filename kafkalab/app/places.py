@@ -4,9 +4,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.saved import preferences
-from kafkalab.lab.saved.library import Library, default_data_dir, folder_for
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.saved import preferences
+from kafkalab.cluster.saved.library import Library, default_data_dir, folder_for
 
 NAME: Final = "kafkalab"
 

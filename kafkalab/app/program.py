@@ -26,19 +26,19 @@ from kafkalab.app.saved_project import SavedProject
 from kafkalab.app.saved_rules import SavedRules
 from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
+from kafkalab.cluster.control_options import ControlOptions
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.app_nap import opt_out_of_app_nap
+from kafkalab.cluster.processes.child_process import ChildProcess
+from kafkalab.cluster.processes.collector import collecting_rarely
+from kafkalab.cluster.processes.signals import end_signals
+from kafkalab.cluster.saved.entry import SavedCluster
+from kafkalab.cluster.saved.folders import with_stored_layout
+from kafkalab.cluster.saved.library import Library
 from kafkalab.control.discovery import lab_at, why_incompatible
 from kafkalab.control.published import published_lab_at
 from kafkalab.host.remote_host import start_host_process
-from kafkalab.lab.control_options import ControlOptions
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.app_nap import opt_out_of_app_nap
-from kafkalab.lab.processes.child_process import ChildProcess
-from kafkalab.lab.processes.collector import collecting_rarely
-from kafkalab.lab.processes.signals import end_signals
-from kafkalab.lab.saved.entry import SavedCluster
-from kafkalab.lab.saved.folders import with_stored_layout
-from kafkalab.lab.saved.library import Library
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.puzzles.catalogue import find_puzzle
 from kafkalab.ui.bridge.saved_clusters import Switcher, is_lab, lab_entry
@@ -52,8 +52,8 @@ from kafkalab.ui.widgets.basic import warning_box
 
 if TYPE_CHECKING:
     from kafkalab.analysis.recording.recording import Recording
-    from kafkalab.lab.containers.docker.up import UpPlan
-    from kafkalab.lab.project.procfile import ProjectStart
+    from kafkalab.cluster.containers.docker.up import UpPlan
+    from kafkalab.cluster.project.procfile import ProjectStart
 
 _log = logging.getLogger(__name__)
 

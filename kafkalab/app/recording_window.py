@@ -8,10 +8,10 @@ from PySide6.QtCore import QObject, QSettings, QTimer, Signal
 
 from kafkalab.analysis.recording.about import SCENARIO_SOURCE
 from kafkalab.analysis.recording.recording import Recording
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import ForwardedCommands
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import ForwardedCommands
-from kafkalab.lab.errors import HostError
 from kafkalab.records.formats.recorded import recorded_registry
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.recording_feed import RecordingFeed

@@ -10,10 +10,10 @@ from kafkalab.app.crashes import crashes_of, report_of, without_secrets
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import folder_of
 from kafkalab.app.run_signatures import from_store, to_store
+from kafkalab.cluster.data_dir.json_file import UnusableFile
+from kafkalab.cluster.data_dir.project_file import FILE_NAME, encode_project, read_project
+from kafkalab.cluster.project.procfile import Procfile, ProcfileError, read_procfile
 from kafkalab.engine.telemetry.identity import application_labels
-from kafkalab.lab.data_dir.json_file import UnusableFile
-from kafkalab.lab.data_dir.project_file import FILE_NAME, encode_project, read_project
-from kafkalab.lab.project.procfile import Procfile, ProcfileError, read_procfile
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message

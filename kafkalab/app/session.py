@@ -19,7 +19,7 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.app.exercises import ExerciseHost
 from kafkalab.app.last_cluster import note_last_cluster
 from kafkalab.app.lessons import LessonHost
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader

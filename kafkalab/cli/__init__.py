@@ -99,8 +99,8 @@ def app(
 ) -> None:
     """Open the desktop app with the last cluster. If you set cluster options, the cluster is in --data-dir or your user data directory."""
     from kafkalab.cli.log_file import default_log_file, redirect_lost_stderr
-    from kafkalab.lab.processes.login_shell import note_app_start
-    from kafkalab.lab.saved.library import default_data_dir
+    from kafkalab.cluster.processes.login_shell import note_app_start
+    from kafkalab.cluster.saved.library import default_data_dir
 
     require_window()
     note_app_start()

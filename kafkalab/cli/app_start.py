@@ -8,7 +8,7 @@ import typer
 from kafkalab.cli.imports import long_lived_imports
 
 if TYPE_CHECKING:
-    from kafkalab.lab.options import ClusterOptions
+    from kafkalab.cluster.options import ClusterOptions
     from kafkalab.ui.model.core.attachment import Attachment
 
 EXIT_FAILED: Final = 1
@@ -26,8 +26,8 @@ def open_app(
 
     if (why := no_display(os.environ, headless_command)) is not None:
         return explain(why)
+    from kafkalab.cluster.options import ClusterOptions
     from kafkalab.host.remote_host import start_host_process
-    from kafkalab.lab.options import ClusterOptions
 
     # Start the process that hosts the cluster now, so that it can load the engine while this process loads the UI.
     process = start_host_process() if isinstance(options, ClusterOptions) else None

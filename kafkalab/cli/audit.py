@@ -132,8 +132,8 @@ def audit(
             "audit", f"--jobs {jobs} runs several clusters at once, so they cannot use fixed ports. Remove the ports or --jobs.", EXIT_USAGE
         )
     check_record_file("audit", record)
-    from kafkalab.lab.options import RecordOptions
-    from kafkalab.lab.processes.collector import collect_rarely
+    from kafkalab.cluster.options import RecordOptions
+    from kafkalab.cluster.processes.collector import collect_rarely
     from kafkalab.testing.audit.comparison import Expectation
     from kafkalab.testing.audit.faults import DEFAULT_FAULTS, FAULTS, faults_named, names_in
     from kafkalab.testing.audit.feed import parse_feeds
@@ -185,8 +185,8 @@ def audit(
 def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Callable[[str], None], *, is_strict: bool) -> int:
     """Run the audit and return the exit status. The result for each fault is printed and added to the report."""
     from kafkalab.analysis.masking import masked
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.processes.signals import end_signals, handle_signals
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.processes.signals import end_signals, handle_signals
     from kafkalab.runner.runner import cannot_run
     from kafkalab.testing.audit.auditor import audit_cases
     from kafkalab.testing.audit.instances import Interrupted

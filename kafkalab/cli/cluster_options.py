@@ -12,9 +12,9 @@ import typer
 from kafkalab.engine.common.known_secrets import own_secrets
 
 if TYPE_CHECKING:
-    from kafkalab.lab.containers.compose.cluster import ComposeCluster
-    from kafkalab.lab.control_options import ControlOptions
-    from kafkalab.lab.options import ClusterOptions
+    from kafkalab.cluster.containers.compose.cluster import ComposeCluster
+    from kafkalab.cluster.control_options import ControlOptions
+    from kafkalab.cluster.options import ClusterOptions
     from kafkalab.ui.model.core.attachment import Attachment
 
 EXIT_USAGE: Final = 2
@@ -232,12 +232,12 @@ def read_options(
     :param compose_reader: a replacement for ``read_compose``.
     """
     from kafkalab.cli.given_settings import with_settings
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.options import ClusterOptions
+    from kafkalab.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT
+    from kafkalab.cluster.plan.listeners import default_port
+    from kafkalab.cluster.plan.settings import node_settings
     from kafkalab.engine.common.config import ConfigError
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.options import ClusterOptions
-    from kafkalab.lab.plan.ensemble import DEFAULT_ZOOKEEPER_PORT
-    from kafkalab.lab.plan.listeners import default_port
-    from kafkalab.lab.plan.settings import node_settings
 
     try:
         said = _options_from_environment(environment)
@@ -287,9 +287,9 @@ def _given_flags(given: Given) -> list[str]:
 def read_attachment(address: str | None, is_read_only: bool | None, given: Given, command_config: Path | None = None) -> Attachment:
     """Build the connection settings for ``--attach``. If an option is invalid, print the error and exit."""
     from kafkalab.client.security import ClientSecurity
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.saved.library import bootstrap_address
     from kafkalab.engine.common.config import ConfigError
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.saved.library import bootstrap_address
     from kafkalab.ui.model.core.attachment import Attachment
 
     others = _given_flags(given)
@@ -314,8 +314,8 @@ def _with_stored_layout(options: ClusterOptions, said: Given, default_folder: Pa
     folder = options.data_dir or default_folder
     if folder is None:
         return options
-    from kafkalab.lab.saved.folders import with_stored_layout
-    from kafkalab.lab.saved.library import folder_for
+    from kafkalab.cluster.saved.folders import with_stored_layout
+    from kafkalab.cluster.saved.library import folder_for
 
     if default_folder is not None:
         folder = folder_for(options, default_folder)
@@ -326,7 +326,7 @@ def _with_stored_layout(options: ClusterOptions, said: Given, default_folder: Pa
 
 
 def _control_options(command: str, given: Given) -> ControlOptions | None:
-    from kafkalab.lab.control_options import ControlOptions
+    from kafkalab.cluster.control_options import ControlOptions
 
     values = {name.removeprefix("control_"): given[name] for name in ("control_port", "control_host", "name") if given[name]}
     if given["control"] is not False:

@@ -11,11 +11,11 @@ from typing import Any, Final
 
 import typer
 
+from kafkalab.cluster.containers.compose.cluster import ComposeCluster, read_compose
+from kafkalab.cluster.new_topics import parse_topics
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.settings import read_settings
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.lab.containers.compose.cluster import ComposeCluster, read_compose
-from kafkalab.lab.new_topics import parse_topics
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.settings import read_settings
 
 _DEFINED_BY_FILE: Final = ("brokers", "controllers", "combined", "zookeeper", "secure")
 

@@ -14,15 +14,10 @@ from kafkalab.cli.app_start import open_app
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, _given_flags, read_options
 from kafkalab.cli.exec import EXIT_NO_CLUSTER, fail
 from kafkalab.cli.imports import long_lived_imports
-from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import LOOPBACK
-from kafkalab.engine.common.missing_parts import require_window
-from kafkalab.engine.common.shell_lines import shell_line
-from kafkalab.engine.server.applications.owners import is_process_alive
-from kafkalab.lab.containers.compose.cluster import ComposeCluster, host_address, read_compose
-from kafkalab.lab.containers.compose.exec_scripts import exec_advice
-from kafkalab.lab.containers.compose.relays import Relay, RelayRequest
-from kafkalab.lab.containers.docker.docker_cli import (
+from kafkalab.cluster.containers.compose.cluster import ComposeCluster, host_address, read_compose
+from kafkalab.cluster.containers.compose.exec_scripts import exec_advice
+from kafkalab.cluster.containers.compose.relays import Relay, RelayRequest
+from kafkalab.cluster.containers.docker.docker_cli import (
     DockerError,
     check_docker,
     docker_environment,
@@ -31,16 +26,21 @@ from kafkalab.lab.containers.docker.docker_cli import (
     is_project_down,
     list_containers,
 )
-from kafkalab.lab.containers.docker.override import override_text, relay_target
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.relay_ports import default_first_port, relay_request
-from kafkalab.lab.containers.docker.sessions import Session, find_session
-from kafkalab.lab.containers.docker.up import UpPlan, named_services
-from kafkalab.lab.containers.docker.volumes import find_replaced_data
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.process_tree import ProcessTree
-from kafkalab.lab.processes.signals import end_signals, handle_signals
+from kafkalab.cluster.containers.docker.override import override_text, relay_target
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.relay_ports import default_first_port, relay_request
+from kafkalab.cluster.containers.docker.sessions import Session, find_session
+from kafkalab.cluster.containers.docker.up import UpPlan, named_services
+from kafkalab.cluster.containers.docker.volumes import find_replaced_data
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.process_tree import ProcessTree
+from kafkalab.cluster.processes.signals import end_signals, handle_signals
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.engine.common.missing_parts import require_window
+from kafkalab.engine.common.shell_lines import shell_line
+from kafkalab.engine.server.applications.owners import is_process_alive
 
 SESSION_END_WAIT_S: Final = 60.0
 _STEP_S: Final = 0.1

@@ -148,8 +148,8 @@ def ctl(
 
 
 def _environment(client: ControlClient, *, as_json: bool, as_exports: bool) -> str:
+    from kafkalab.cluster.runs.environment import address_variables
     from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
-    from kafkalab.lab.runs.environment import address_variables
 
     info = client.post("info")
     variables = {"KAFKA_BOOTSTRAP_SERVERS": info["bootstrap_servers"], URL_VARIABLE: client.url, TOKEN_VARIABLE: client.token}

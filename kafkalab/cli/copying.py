@@ -119,11 +119,11 @@ def _names(values: list[str] | None) -> list[str]:
 def _side(address: str, properties: Path | None, registry_url: str, flag: str) -> CopySide:
     from kafkalab.cli.lab_registry import registry_of
     from kafkalab.client.security import ClientSecurity
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.saved.library import bootstrap_address
     from kafkalab.copy import CopySide
     from kafkalab.copy.sides import registry_address
     from kafkalab.engine.common.config import ConfigError
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.saved.library import bootstrap_address
     from kafkalab.records.formats import FormatError
 
     try:

@@ -96,10 +96,10 @@ def check(
     The exit status is 1 if a case fails, and 125 if the check could not run.
     """
     from kafkalab.cli.exercise_output import CheckPrinter
+    from kafkalab.cluster.errors import HostError
     from kafkalab.exercises.process import check_in_process
     from kafkalab.exercises.reports import as_json, as_junit, is_report
     from kafkalab.exercises.runtimes import jars_to_download
-    from kafkalab.lab.errors import HostError
     from kafkalab.lessons.progress import LessonProgress
     from kafkalab.tools.java_programs import download_jars
 

@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from kafkalab.cluster.containers.derived_listeners import has_listeners, lacks_listeners, with_derived_listeners
+from kafkalab.cluster.new_topics import parse_topics
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
+from kafkalab.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, ZOOKEEPER_KEYS, read_settings
 from kafkalab.engine.common.config import parse_key_value, read_properties
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
-from kafkalab.lab.containers.derived_listeners import has_listeners, lacks_listeners, with_derived_listeners
-from kafkalab.lab.new_topics import parse_topics
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.listeners import LISTENER_KEYS, LISTENERS
-from kafkalab.lab.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, ZOOKEEPER_KEYS, read_settings
 
 _log = logging.getLogger(__name__)
 
@@ -36,7 +36,7 @@ def with_settings(
         _warn_unused_log_dirs(config_file)
     is_of_container = False
     if env_files:
-        from kafkalab.lab.containers.variables import read_container
+        from kafkalab.cluster.containers.variables import read_container
 
         given = {parse_key_value(pair)[0] for pair in pairs}
         container = read_container(env_files, given, os.environ, on_zookeeper=bool(options.zookeeper))

@@ -14,20 +14,20 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.cli.serve import EXIT_INVALID, run
+from kafkalab.cluster.containers.variables import setting_name, translate
+from kafkalab.cluster.control_options import ControlOptions
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan import listeners
+from kafkalab.cluster.plan.ensemble import FIRST_ZOOKEEPER_ID
+from kafkalab.cluster.plan.layout import FIRST_CONTROLLER_ID
+from kafkalab.cluster.plan.nodes import NodeOptions, unused_ids
+from kafkalab.cluster.plan.settings import node_settings
+from kafkalab.cluster.processes.log_format import log_to_stderr
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
 from kafkalab.engine.common.terminal_output import escape_output
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.containers.variables import setting_name, translate
-from kafkalab.lab.control_options import ControlOptions
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan import listeners
-from kafkalab.lab.plan.ensemble import FIRST_ZOOKEEPER_ID
-from kafkalab.lab.plan.layout import FIRST_CONTROLLER_ID
-from kafkalab.lab.plan.nodes import NodeOptions, unused_ids
-from kafkalab.lab.plan.settings import node_settings
-from kafkalab.lab.processes.log_format import log_to_stderr
 from kafkalab.tools.servers.foreground import log_started
 
 _log = logging.getLogger("kafkalab.cli.image")

@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import closing, suppress
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.control.guesses import command_line
 from kafkalab.engine.common.text_files import input_lines
 from kafkalab.engine.common.texts import one_line
-from kafkalab.lab.errors import HostError
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.equivalents import ORDER_COMMENT
 from kafkalab.lessons.errors import unknown_word

@@ -5,7 +5,7 @@ from typing import Annotated, Final
 
 import typer
 
-from kafkalab.lab.processes.log_format import log_to_stderr
+from kafkalab.cluster.processes.log_format import log_to_stderr
 
 LOG_LEVELS: Final = ("debug", "info", "warning", "error")
 

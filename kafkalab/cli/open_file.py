@@ -50,7 +50,7 @@ def open_file(
     from kafkalab.analysis.recording.file import RecordingError, open_recording
     from kafkalab.cli.display import no_display, no_qt
     from kafkalab.cli.log_file import default_log_file, redirect_lost_stderr
-    from kafkalab.lab.processes.login_shell import note_app_start
+    from kafkalab.cluster.processes.login_shell import note_app_start
 
     require_window()
     note_app_start()

@@ -19,13 +19,13 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, Cancelled, ClientError
 from kafkalab.client.security import ClientSecurity
 from kafkalab.client.transport import CANCELLED
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.saved.library import bootstrap_address
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.terminal_output import write_utf8
 from kafkalab.engine.common.texts import counted
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.saved.library import bootstrap_address
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.fit import TopicFit
@@ -269,7 +269,7 @@ def _as_file(path: Path) -> Iterator[Path]:
     if not is_input and not path.is_fifo():
         yield path
         return
-    from kafkalab.lab.temporary_directory import OwnedTemporaryDirectory
+    from kafkalab.cluster.temporary_directory import OwnedTemporaryDirectory
 
     with closing(OwnedTemporaryDirectory("import-")) as temporary:
         folder = temporary.path

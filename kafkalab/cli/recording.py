@@ -9,7 +9,7 @@ import typer
 from kafkalab.cli.cluster_options import EXIT_USAGE
 
 if TYPE_CHECKING:
-    from kafkalab.lab.options import ClusterOptions
+    from kafkalab.cluster.options import ClusterOptions
 
 RecordFile = Annotated[
     Path | None,
@@ -46,7 +46,7 @@ def with_recording(
     command: str, options: ClusterOptions, path: Path | None, has_contents: bool, title: str = "", *, has_output: bool = True
 ) -> ClusterOptions:
     """Return the cluster options with recording enabled if a path is given."""
-    from kafkalab.lab.options import RecordOptions
+    from kafkalab.cluster.options import RecordOptions
 
     check_record_file(command, path)
     if path is None:

@@ -66,8 +66,8 @@ def run(
     The cluster address is passed in KAFKA_BOOTSTRAP_SERVERS. The app shows the command's output and exceptions, and can stop and restart
     it. When the command exits, a summary of its applications is printed to stderr.
     """
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.processes.log_format import log_to_stderr
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.processes.log_format import log_to_stderr
 
     log_to_stderr("kafkalab run: %(message)s")
     try:
@@ -106,7 +106,7 @@ def _run_command(
     reads_output: bool,
     is_quiet: bool,
 ) -> NoReturn:
-    from kafkalab.lab.errors import HostError
+    from kafkalab.cluster.errors import HostError
     from kafkalab.runner.foreground import ForegroundRun
     from kafkalab.runner.routes import routes_to_own_streams
     from kafkalab.runner.runner import LEFTOVERS_NOTICE, RunOptions, cannot_run
@@ -173,7 +173,7 @@ def _print_summary(cluster: RemoteCluster, run_id: str, *, started_ms: float | N
 
     :param started_ms: when the command was first started. None for a log file, whose application may still be running.
     """
-    from kafkalab.lab.errors import HostError
+    from kafkalab.cluster.errors import HostError
     from kafkalab.testing.report import application_lines, for_terminal, needs_connection_hint, repeat_lines
 
     deadline = time.monotonic() + (0 if started_ms is None else DISCONNECT_WAIT_S)

@@ -9,7 +9,7 @@ from typing import Final
 
 from kafkalab.analysis.recording.file import open_command_line, path_of_part
 from kafkalab.cli.recording import check_record_file
-from kafkalab.lab.loggers import silent_cluster
+from kafkalab.cluster.loggers import silent_cluster
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS, find
 from kafkalab.simulator.scenarios.live_stage import LiveStage
 from kafkalab.simulator.scenarios.scenario import Scenario, Verdict, play

@@ -19,16 +19,16 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.login import ADMIN, CODE_LINES, USERS, language_title, languages_for
+from kafkalab.cluster.errors import ClusterStartError, HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.listeners import OWN_TLS_LISTENER
+from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.cluster.processes.session_end import handle_session_end
+from kafkalab.cluster.processes.signals import end_signals, handle_signals
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.errors import ClusterStartError, HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.listeners import OWN_TLS_LISTENER
-from kafkalab.lab.processes.collector import collect_rarely
-from kafkalab.lab.processes.session_end import handle_session_end
-from kafkalab.lab.processes.signals import end_signals, handle_signals
 
 if TYPE_CHECKING:
-    from kafkalab.lab.containers.docker.up import UpPlan
+    from kafkalab.cluster.containers.docker.up import UpPlan
     from kafkalab.runner.compose.up import UpResult
 
 _log = logging.getLogger(__name__)

@@ -15,16 +15,16 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.analysis.recording.file import open_command_line
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.loggers import SILENT, set_cluster_log_level, silent_cluster
+from kafkalab.cluster.plan.ensemble import EnsembleOptions
+from kafkalab.cluster.plan.layout import roles_of_nodes
+from kafkalab.cluster.plan.settings import ensemble_settings, node_settings
+from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.common.texts import counted
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.loggers import SILENT, set_cluster_log_level, silent_cluster
-from kafkalab.lab.plan.ensemble import EnsembleOptions
-from kafkalab.lab.plan.layout import roles_of_nodes
-from kafkalab.lab.plan.settings import ensemble_settings, node_settings
-from kafkalab.lab.processes.collector import collect_rarely
 from kafkalab.simulator.faults.nemesis import KINDS
 from kafkalab.simulator.faults.wide import WIDE_KINDS
 from kafkalab.simulator.run import MEMBER_KINDS, RunOutcomes, RunSettings, run_seed

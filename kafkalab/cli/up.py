@@ -12,8 +12,8 @@ from kafkalab.cli.imports import long_lived_imports
 from kafkalab.engine.common.missing_parts import require_window
 
 if TYPE_CHECKING:
-    from kafkalab.lab.options import ClusterOptions
-    from kafkalab.lab.project.procfile import Procfile, ProjectStart
+    from kafkalab.cluster.options import ClusterOptions
+    from kafkalab.cluster.project.procfile import Procfile, ProjectStart
 
 
 @takes_cluster_options
@@ -31,11 +31,11 @@ def up(
     A Procfile has one line for each service, such as "billing: python billing.py". The command named release runs to its end first. The
     cluster address is passed in KAFKA_BOOTSTRAP_SERVERS. Records and offsets are kept for the next start, outside the project.
     """
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.processes.log_format import log_to_stderr
-    from kafkalab.lab.project.default_ports import DefaultPorts
-    from kafkalab.lab.project.environment import cluster_port, environment_notices
-    from kafkalab.lab.project.procfile import ProjectStart, read_procfile
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.processes.log_format import log_to_stderr
+    from kafkalab.cluster.project.default_ports import DefaultPorts
+    from kafkalab.cluster.project.environment import cluster_port, environment_notices
+    from kafkalab.cluster.project.procfile import ProjectStart, read_procfile
 
     log_to_stderr("kafkalab up: %(message)s")
     if not is_headless:
@@ -71,9 +71,9 @@ def _say(*texts: str) -> None:
 
 def _start_in_open_window(start: ProjectStart) -> bool:
     """Ask the project's window to start the services. Return False if it has no window, or a service is running there."""
+    from kafkalab.cluster.project.start_request import encode_request
+    from kafkalab.cluster.saved.library import default_data_dir, project_folder
     from kafkalab.engine.log.disk.dir_lock import DirLock
-    from kafkalab.lab.project.start_request import encode_request
-    from kafkalab.lab.saved.library import default_data_dir, project_folder
 
     folder = project_folder(start.procfile.directory, default_data_dir())
     if DirLock.holder(folder) is None:
@@ -90,9 +90,9 @@ def _start_in_open_window(start: ProjectStart) -> bool:
 
 def _cluster_options(procfile: Procfile, given: Given, *, is_fresh: bool) -> ClusterOptions:
     """Return the options of the project's cluster, after deleting its data if the user has asked for that."""
+    from kafkalab.cluster.saved.library import default_data_dir, project_folder
+    from kafkalab.cluster.saved.project_cluster import delete_records
     from kafkalab.engine.log.disk.dir_lock import DirLock
-    from kafkalab.lab.saved.library import default_data_dir, project_folder
-    from kafkalab.lab.saved.project_cluster import delete_records
 
     if is_fresh and given["data_dir"] is not None:
         fail("up", "--fresh deletes only the directory that KafkaLab has chosen. Remove --data-dir.", EXIT_USAGE)

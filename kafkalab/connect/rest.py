@@ -7,11 +7,11 @@ from urllib.parse import quote
 
 import msgspec
 
+from kafkalab.cluster.java.rest import WorkerError, WorkerRest, connector_path, parse_url
+from kafkalab.cluster.plan.own_addresses import is_own_address
 from kafkalab.connect.connectors import PAUSED, STOPPED, Connector, RunStatus
 from kafkalab.connect.masking import PLUGIN_SETTING
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.java.rest import WorkerError, WorkerRest, connector_path, parse_url
-from kafkalab.lab.plan.own_addresses import is_own_address
 
 
 class WorkerIdentity(msgspec.Struct, frozen=True):

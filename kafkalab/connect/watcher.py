@@ -14,13 +14,13 @@ from kafkalab.analysis.connect_records import Store
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.login import Login
+from kafkalab.cluster.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
 from kafkalab.connect.connectors import Connector
 from kafkalab.connect.internal_topics import TopicFinder, TopicTail
 from kafkalab.connect.masking import PasswordMasker
 from kafkalab.connect.replay import ConnectChange, ConnectReplay
 from kafkalab.connect.rest import WorkerApi, is_on_this_machine
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
 
 LOOK_TIMEOUT_S: Final = 5.0
 RETRY_INTERVAL_S: Final = 3.0

@@ -17,6 +17,10 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from kafkalab.client.errors import ClientError
 from kafkalab.client.login import ADMIN
+from kafkalab.cluster.arguments import SHOWN_MAX
+from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.cluster.queries.serialization import encode
+from kafkalab.cluster.snapshot import ClusterSnapshot
 from kafkalab.control.arguments import InvalidRequest, from_json, from_strings, from_text_command
 from kafkalab.control.client import NOTICE_HEADER
 from kafkalab.control.openapi import openapi_document
@@ -26,10 +30,6 @@ from kafkalab.control.queries import ControlQueries, RequestPage
 from kafkalab.control.text import result_text
 from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.protocol.names import nearest
-from kafkalab.lab.arguments import SHOWN_MAX
-from kafkalab.lab.errors import HostError, RequestRejected
-from kafkalab.lab.queries.serialization import encode
-from kafkalab.lab.snapshot import ClusterSnapshot
 from kafkalab.records.writing.outcome import as_host_error
 from kafkalab.version import __version__
 from kafkalab.web.guards import Guard, read_body

@@ -9,13 +9,13 @@ from typing import Any
 
 import msgspec
 
+from kafkalab.cluster.arguments import SHOWN_MAX
+from kafkalab.cluster.command import Command, Kind
+from kafkalab.cluster.queries.serialization import convert_arguments
 from kafkalab.control.guesses import SIMILARITY_MIN
 from kafkalab.control.operations import OPERATIONS, Operation
 from kafkalab.engine.common.switches import switch_value
 from kafkalab.engine.common.text_files import as_utf8
-from kafkalab.lab.arguments import SHOWN_MAX
-from kafkalab.lab.command import Command, Kind
-from kafkalab.lab.queries.serialization import convert_arguments
 
 Spelling = Callable[[str], str]
 """Writes the name of an operation or an argument in an error message."""

@@ -11,9 +11,9 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Final, Self
 from urllib.parse import urlsplit
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.control.contract import API_VERSION, VERSION_MISMATCH
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.lab.errors import HostError
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:

@@ -59,7 +59,7 @@ class Registration:
 
     def __init__(self, lab: RunningLab) -> None:
         # Imported here, because kafkalab ctl only reads the entries.
-        from kafkalab.lab.secure.folder import write_file
+        from kafkalab.cluster.secure.folder import write_file
 
         self._path = labs_directory() / f"{os.urandom(8).hex()}{_SUFFIX}"
         self._path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

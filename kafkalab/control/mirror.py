@@ -14,6 +14,11 @@ from typing import Any, Final
 from kafkalab.analysis.recording.classes import Layouts, current_layouts
 from kafkalab.analysis.recording.frames import MALFORMED, RecordedFrame, decode_frames
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.cluster.host_facts import HostFacts
+from kafkalab.cluster.interface import ClusterProxy
+from kafkalab.cluster.queries.serialization import decode_result, encode
+from kafkalab.cluster.snapshot import keys_of_host
 from kafkalab.control.client import ControlClient, ControlError, timeout_of
 from kafkalab.control.discovery import RunningLab, why_incompatible
 from kafkalab.control.operations import OPERATIONS, PREFIX
@@ -25,11 +30,6 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.errors import HostError, RequestRejected
-from kafkalab.lab.host_facts import HostFacts
-from kafkalab.lab.interface import ClusterProxy
-from kafkalab.lab.queries.serialization import decode_result, encode
-from kafkalab.lab.snapshot import keys_of_host
 
 FIRST_FRAME_TIMEOUT_S: Final = 60.0
 CATCH_UP_TIMEOUT_S: Final = 5.0

@@ -5,9 +5,9 @@ from typing import Any
 
 import msgspec
 
+from kafkalab.cluster.queries.serialization import arguments_type
 from kafkalab.control.arguments import TextCommand
 from kafkalab.control.operations import OPERATIONS, PREFIX, Operation
-from kafkalab.lab.queries.serialization import arguments_type
 from kafkalab.version import __version__
 
 _Json = dict[str, Any]

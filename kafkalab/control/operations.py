@@ -9,13 +9,13 @@ from typing import Any, Final
 
 import msgspec
 
+from kafkalab.cluster.command import Command, Kind
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.queries.serialization import arguments_type, result_type
+from kafkalab.cluster.query import Query, queries_of
 from kafkalab.control.contract import API_VERSION
 from kafkalab.control.queries import ControlQueries
-from kafkalab.lab.command import Command, Kind
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.queries.serialization import arguments_type, result_type
-from kafkalab.lab.query import Query, queries_of
 
 PREFIX: Final = f"/v{API_VERSION}"
 CONTROL_QUERIES: Final = queries_of(ControlQueries)

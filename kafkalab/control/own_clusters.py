@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import Final
 from urllib.parse import urlsplit
 
+from kafkalab.cluster.runs.environment import OWN_CLUSTER_VARIABLE
 from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.control.discovery import normalized_addresses, running_labs
-from kafkalab.lab.runs.environment import OWN_CLUSTER_VARIABLE
 
 RESPONSE_TIMEOUT_S: Final = 10.0
 
@@ -26,7 +26,7 @@ def _known_servers(hosts: set[str]) -> Iterator[str]:
     labs = running_labs()
     yield from (lab.bootstrap_servers for lab in labs)
 
-    from kafkalab.lab.plan.own_addresses import is_own_address
+    from kafkalab.cluster.plan.own_addresses import is_own_address
 
     # Only a cluster itself knows its other listeners, and the brokers that were added later.
     tokens = {lab.url: lab.token for lab in labs}

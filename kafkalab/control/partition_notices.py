@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.lab.snapshot import ClusterSnapshot
+from kafkalab.cluster.snapshot import ClusterSnapshot
 
 PARTITIONS_NAMED_MAX: Final = 3
 _DOWN_STATES: Final = ("killed", "crashed", "stopped")

@@ -14,18 +14,18 @@ from msgspec import Meta
 from kafkalab.analysis.requests.export import WRITERS
 from kafkalab.analysis.requests.row import Row
 from kafkalab.client.login import ADMIN
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.local.environment import connect_url_of, environment_of
+from kafkalab.cluster.queries.state import READY_TIMEOUT_S, SNAPSHOT_INTERVAL_S
+from kafkalab.cluster.query import query
+from kafkalab.cluster.runs.environment import ClusterEnvironment
+from kafkalab.cluster.runs.marking import marked_report
+from kafkalab.cluster.runs.reports import RunReply, RunReport
 from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.control.records import RecordRoutes
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaProgram
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.local.environment import connect_url_of, environment_of
-from kafkalab.lab.queries.state import READY_TIMEOUT_S, SNAPSHOT_INTERVAL_S
-from kafkalab.lab.query import query
-from kafkalab.lab.runs.environment import ClusterEnvironment
-from kafkalab.lab.runs.marking import marked_report
-from kafkalab.lab.runs.reports import RunReply, RunReport
 from kafkalab.records import seeding
 
 if TYPE_CHECKING:

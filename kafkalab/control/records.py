@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, NamedTuple
 import msgspec
 from msgspec import UNSET, Meta, Raw, UnsetType
 
+from kafkalab.cluster.errors import HostError, InvalidArgument
+from kafkalab.cluster.query import query
 from kafkalab.control.guesses import SIMILARITY_MIN
 from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.common.texts import joined, one_line
-from kafkalab.lab.errors import HostError, InvalidArgument
-from kafkalab.lab.query import query
 from kafkalab.records.exact_json import read_json, write_json
 from kafkalab.records.exchange import FOUND_MAX, TIMEOUT_S
 from kafkalab.records.streams.query import ENTRIES_DEFAULT, StoreQueries

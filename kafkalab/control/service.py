@@ -10,22 +10,22 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.host_facts import HostFacts
+from kafkalab.cluster.reset import ClusterReset
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.host_facts import HostFacts
-from kafkalab.lab.reset import ClusterReset
 from kafkalab.version import __version__
 from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from kafkalab.analysis.why.history import EventHistory
     from kafkalab.client.security import ClusterAccess
+    from kafkalab.cluster.local.cluster import BaseCluster
+    from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor
+    from kafkalab.cluster.options import ClusterOptions
+    from kafkalab.cluster.runs.book import RunBook
     from kafkalab.engine.common.endpoints import ListenerReach
-    from kafkalab.lab.local.cluster import BaseCluster
-    from kafkalab.lab.nodes.node_supervisor import NodeSupervisor
-    from kafkalab.lab.options import ClusterOptions
-    from kafkalab.lab.runs.book import RunBook
 
 _log = logging.getLogger(__name__)
 

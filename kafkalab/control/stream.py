@@ -20,9 +20,9 @@ from kafkalab.analysis.recording.classes import current_layouts
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame, join_frames
 from kafkalab.analysis.recording.state import FoldedState
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.host_facts import HostFacts
 from kafkalab.control.stream_format import StreamMessage, encode_message
 from kafkalab.engine.telemetry.hub import HubSubscription
-from kafkalab.lab.host_facts import HostFacts
 
 if TYPE_CHECKING:
     from kafkalab.control.service import ControlService

@@ -14,7 +14,7 @@ import msgspec
 
 from kafkalab.analysis.recording.classes import Layouts
 from kafkalab.client.security import ClientSecurity
-from kafkalab.lab.host_facts import HostFacts
+from kafkalab.cluster.host_facts import HostFacts
 
 MESSAGE_BYTES_MAX: Final = 256 << 20
 _LENGTH: Final = struct.Struct(">I")

@@ -14,6 +14,9 @@ from kafkalab.analysis.ranking import worst_first
 from kafkalab.analysis.requests.wording import line_of
 from kafkalab.analysis.trace.results import Trace, TracedRecord
 from kafkalab.analysis.trace.wording import record_lines, trace_lines
+from kafkalab.cluster.nodes.rule_control import AddedRule
+from kafkalab.cluster.queries.serialization import encode
+from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot, TopicSnapshot
 from kafkalab.control.join_text import join_text
 from kafkalab.control.queries import LabInfo, RequestPage
 from kafkalab.control.records import JsonMatches
@@ -30,9 +33,6 @@ from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 from kafkalab.engine.telemetry.runs import OutputLine, Run
 from kafkalab.engine.telemetry.stepping import Step, Steps
-from kafkalab.lab.nodes.rule_control import AddedRule
-from kafkalab.lab.queries.serialization import encode
-from kafkalab.lab.snapshot import ClusterSnapshot, GroupSnapshot, TopicSnapshot
 from kafkalab.records.streams.results import Store
 from kafkalab.records.streams.wording import store_text
 

@@ -8,11 +8,11 @@ from contextlib import closing
 from pathlib import Path
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.results import CheckResult
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
 
 CANCEL_POLL_S: Final = 0.1
 SEEDS: Final = 1_000_000

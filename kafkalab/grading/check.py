@@ -11,6 +11,8 @@ from typing import Final
 
 from kafkalab.analysis.recording.file import SUFFIX, is_recording
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
@@ -29,8 +31,6 @@ from kafkalab.grading.program_errors import accidental_exit
 from kafkalab.grading.targets import record_to_spoil
 from kafkalab.grading.trial import IDLE_LIMIT_S, Trial
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.runner import cannot_run
 from kafkalab.testing.audit.feed import Feed

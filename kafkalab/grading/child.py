@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 
+from kafkalab.cluster.loggers import set_cluster_log_level
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import ParentLink, parent_link
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.results import CheckResult
 from kafkalab.grading.check import Check
-from kafkalab.lab.loggers import set_cluster_log_level
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import ParentLink, parent_link
 
 
 def _check(

@@ -8,8 +8,8 @@ from kafkalab.client.client import GROUP_KEY, TRANSACTION_KEY, KafkaClient
 from kafkalab.client.groups import committed_offsets
 from kafkalab.client.offsets import LATEST, list_offsets, partitions_of
 from kafkalab.client.topics import create_topic, retry_on_new
+from kafkalab.cluster.options import ClusterOptions, RecordOptions
 from kafkalab.exercises.spec import CaseSpec, ExerciseSpec
-from kafkalab.lab.options import ClusterOptions, RecordOptions
 
 
 class Layout(NamedTuple):

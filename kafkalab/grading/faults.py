@@ -11,6 +11,9 @@ from typing import Final
 
 from kafkalab.client.errors import ClientError
 from kafkalab.client.groups import remove_members
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.nodes.rule_control import AddedRule
+from kafkalab.cluster.snapshot import GroupMemberSnapshot
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.rules import HeldRequest
 from kafkalab.engine.telemetry.running_clock import running_ms, running_s
@@ -18,9 +21,6 @@ from kafkalab.exercises.spec import FaultName
 from kafkalab.grading.history import Exit
 from kafkalab.grading.targets import batch_of, ranked_partitions
 from kafkalab.grading.trial import Trial
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.nodes.rule_control import AddedRule
-from kafkalab.lab.snapshot import GroupMemberSnapshot
 from kafkalab.testing.audit.finite_feed import Stage, numbers_in
 from kafkalab.testing.audit.steps import AUTO_COMMIT_WAIT_S, UNTIL_REMOVED_MS, WRITE_WAIT_S, Script, kill_application, wait_until
 from kafkalab.testing.audit.unreplicated_write import accept_unreplicated_write

@@ -4,13 +4,13 @@ from typing import Final
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.final_errors import LINES_MAX, final_error
+from kafkalab.cluster.runs.limits import shortened
 from kafkalab.engine.common.texts import joined, one_line, translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.exercises.results import Cause, Failure
 from kafkalab.grading.observation import Observation
 from kafkalab.grading.story import story_of
-from kafkalab.lab.runs.limits import shortened
 
 HEADLINE_LENGTH_MAX: Final = 240
 _PYTHON_SYNTAX_ERRORS: Final = ("SyntaxError", "IndentationError", "TabError")

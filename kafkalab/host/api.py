@@ -7,15 +7,15 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self
 
+from kafkalab.cluster.arguments import check_types
+from kafkalab.cluster.commands.cluster import setting_text
+from kafkalab.cluster.control_options import ControlOptions
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions, Isolation, RecordOptions
+from kafkalab.cluster.queries.state import READY_TIMEOUT_S
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
 from kafkalab.host.cluster import LocalCluster
-from kafkalab.lab.arguments import check_types
-from kafkalab.lab.commands.cluster import setting_text
-from kafkalab.lab.control_options import ControlOptions
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions, Isolation, RecordOptions
-from kafkalab.lab.queries.state import READY_TIMEOUT_S
 
 _log = logging.getLogger(__name__)
 
@@ -28,7 +28,7 @@ class Lab(LocalCluster):
     ...     lab.kill(lab.describe().leader("orders", 0))
     ...     lab.wait_for_leader("orders", 0)
 
-    Commands are inherited from :class:`~kafkalab.lab.commands.cluster.ClusterCommands`. They block until done and may be called from any
+    Commands are inherited from :class:`~kafkalab.cluster.commands.cluster.ClusterCommands`. They block until done and may be called from any
     thread. A failed command raises :class:`HostError` with the reason.
 
     :param data_dir: where nodes keep their files; None uses a temporary directory that is deleted on close.
@@ -191,7 +191,7 @@ class Lab(LocalCluster):
 
 def _with_compose(options: ClusterOptions, compose: Any, service: str | None, root: Path | None, kafka_defaults: bool) -> ClusterOptions:
     """Add the cluster of a Compose file to the options, and log the report."""
-    from kafkalab.lab.containers.compose.cluster import read_compose
+    from kafkalab.cluster.containers.compose.cluster import read_compose
 
     names = compose if isinstance(compose, list | tuple) else [compose]
     for name in names:

@@ -9,6 +9,15 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.client.login import ADMIN
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.local.resizing import ResizableCluster
+from kafkalab.cluster.nodes.node_supervisor import seconds_left
+from kafkalab.cluster.nodes.runner import RunnerFactory
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.layout import (
+    ClusterPlan,
+)
+from kafkalab.cluster.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
 from kafkalab.control.service import ControlService
 from kafkalab.control.startup import start_serving
 from kafkalab.engine.common.endpoints import ListenerReach
@@ -17,24 +26,15 @@ from kafkalab.engine.common.texts import edited, translatable
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.rules import Rule
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.local.resizing import ResizableCluster
-from kafkalab.lab.nodes.node_supervisor import seconds_left
-from kafkalab.lab.nodes.runner import RunnerFactory
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.layout import (
-    ClusterPlan,
-)
-from kafkalab.lab.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
 from kafkalab.records.streams.query import StoreQueries
 from kafkalab.registry.service import RegistryCluster, RegistryService
 
 if TYPE_CHECKING:
     from kafkalab.analysis.joins.inputs import JoinClues
     from kafkalab.analysis.joins.results import JoinReport
+    from kafkalab.cluster.commands.stepping import PreviousOffsets
+    from kafkalab.cluster.runs.reports import RunReply, RunReport
     from kafkalab.engine.telemetry.evidence import RecordPosition
-    from kafkalab.lab.commands.stepping import PreviousOffsets
-    from kafkalab.lab.runs.reports import RunReply, RunReport
     from kafkalab.records.formats import RegistryAddress
     from kafkalab.records.stepping.stepper import Stepper
     from kafkalab.records.tracing.search import TraceSource
@@ -178,7 +178,7 @@ class LocalCluster(ResizableCluster, StoreQueries):
             self._stepping.take_reports(update.reports)
 
     def _stepper(self) -> Stepper:
-        from kafkalab.lab.nodes.gate_control import GateControl
+        from kafkalab.cluster.nodes.gate_control import GateControl
         from kafkalab.records.stepping.stepper import Stepper
 
         self._planned()

@@ -11,15 +11,15 @@ import threading
 from functools import partial
 from typing import Any, Final
 
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.host_facts import HostFacts
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import ParentLink, parent_link
 from kafkalab.engine.server.memory import share_arenas
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.host_facts import HostFacts
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.collector import collect_rarely
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import ParentLink, parent_link
 
 TELEMETRY_INTERVAL_S: Final = 0.025
 """The interval between telemetry messages to the parent process. It is short enough for the UI, which reads telemetry thirty times a

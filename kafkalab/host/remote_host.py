@@ -14,17 +14,17 @@ from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.host_facts import HostFacts
+from kafkalab.cluster.interface import ClusterProxy
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
+from kafkalab.cluster.snapshot import keys_of_host
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.host_facts import HostFacts
-from kafkalab.lab.interface import ClusterProxy
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
-from kafkalab.lab.snapshot import keys_of_host
 
 _log = logging.getLogger(__name__)
 

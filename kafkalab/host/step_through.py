@@ -6,6 +6,9 @@ from contextlib import suppress
 
 from kafkalab.analysis.stepping.rewinding import plan_rewinds
 from kafkalab.analysis.stepping.wording import SHARE_REFUSAL
+from kafkalab.cluster.commands.stepping import PreviousOffsets
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
@@ -13,9 +16,6 @@ from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey
 from kafkalab.engine.telemetry.runs import Run
-from kafkalab.lab.commands.stepping import PreviousOffsets
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.interface import ClusterInterface
 
 
 class StepThrough:

@@ -8,8 +8,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import joined
-from kafkalab.lab.errors import HostError
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.lesson import Lesson, Surprise, WrongSolution
 from kafkalab.lessons.play import LOOK_INTERVAL_S, WAIT_TIMEOUT_S, LessonPlay

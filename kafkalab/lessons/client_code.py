@@ -8,7 +8,7 @@ from itertools import islice
 from typing import Any, Final, NamedTuple
 
 from kafkalab.client.tool_lines import posix_line
-from kafkalab.lab.command import Call
+from kafkalab.cluster.command import Call
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.manual_orders import MANUAL_ORDERS
 from kafkalab.records.times import parse_time

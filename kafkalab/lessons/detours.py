@@ -9,13 +9,13 @@ from contextlib import suppress
 from functools import partial
 from typing import Final, NamedTuple
 
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import setting_text
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, LogDirectoryFailed, NodeCrashed, SettingsChanged, TopicDeleted
 from kafkalab.engine.telemetry.levels import ClockKey, LinksKey, RulesKey
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import setting_text
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.snapshot import NodeSnapshot
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.lesson import Lesson, LessonStep
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, is_same_call

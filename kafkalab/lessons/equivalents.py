@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.client import tool_lines
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.common.texts import one_line
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lessons.client_code import ClientCode, client_code
 from kafkalab.lessons.java_orders import FILE_ORDERS
 from kafkalab.lessons.orders import CommandOrder, LessonOrder

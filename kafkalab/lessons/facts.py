@@ -16,9 +16,9 @@ from kafkalab.engine.telemetry.view import LevelView
 
 if TYPE_CHECKING:
     from kafkalab.analysis.requests.row import Row
+    from kafkalab.cluster.snapshot import ClusterSnapshot
     from kafkalab.engine.telemetry.events import Event
     from kafkalab.engine.telemetry.levels import Level, LevelKey
-    from kafkalab.lab.snapshot import ClusterSnapshot
     from kafkalab.lessons.stage import LessonStage
     from kafkalab.workload.programs.program import ProgramStatus
 

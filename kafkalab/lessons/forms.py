@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.lab.arguments import setting_text
-from kafkalab.lab.command import Call
+from kafkalab.cluster.arguments import setting_text
+from kafkalab.cluster.command import Call
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.orders import CommandOrder
 from kafkalab.lessons.readings import Phrase, Situation

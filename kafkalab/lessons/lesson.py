@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.java import JavaKind
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.java_orders import KINDS_BY_VERB
 from kafkalab.lessons.orders import CommandOrder, LessonOrder

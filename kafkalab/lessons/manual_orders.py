@@ -3,10 +3,10 @@
 from collections.abc import Callable
 from typing import Final
 
+from kafkalab.cluster.command import command, commands_of
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.lab.command import command, commands_of
-from kafkalab.lab.errors import HostError
 from kafkalab.workload.orders import LOOK_INTERVAL_S, ClientCommands
 from kafkalab.workload.programs.program import ClientProgram
 from kafkalab.workload.programs.report import PartitionReport

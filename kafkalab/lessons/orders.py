@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from kafkalab.cluster.command import Call, Kind
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.command import Call, Kind
-from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.java_orders import FILE_ORDERS, check_java_order

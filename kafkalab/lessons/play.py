@@ -13,11 +13,11 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Final
 
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.errors import HostError, RequestRejected
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.detours import Detour, Detours
 from kafkalab.lessons.equivalents import equivalents

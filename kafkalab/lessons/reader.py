@@ -6,13 +6,13 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.cluster.commands.cluster import setting_text
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.ensemble import ENSEMBLE_SIZES
+from kafkalab.cluster.plan.settings import node_settings
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.commands.cluster import setting_text
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.ensemble import ENSEMBLE_SIZES
-from kafkalab.lab.plan.settings import node_settings
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import LessonError, at_line, unknown_word
 from kafkalab.lessons.forms import read_field

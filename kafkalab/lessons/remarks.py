@@ -2,10 +2,10 @@
 
 from typing import Final
 
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.lab.command import Call
-from kafkalab.lab.errors import HostError, RequestRejected
 from kafkalab.lessons.schema_orders import SCHEMA_ORDERS
 from kafkalab.workload.orders import CLIENT_ORDERS
 

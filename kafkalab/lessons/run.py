@@ -7,10 +7,10 @@ from collections.abc import Callable, Mapping
 from contextlib import closing, suppress
 from dataclasses import replace
 
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.running_clock import kept_running
-from kafkalab.lab.command import Call
-from kafkalab.lab.errors import HostError
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonEnded, LessonPlay, first_view
 from kafkalab.lessons.remarks import remark_on

@@ -9,11 +9,11 @@ from urllib.parse import quote
 from kafkalab.analysis.schema_ids import subject_of
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.command import command, commands_of
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
-from kafkalab.lab.command import command, commands_of
-from kafkalab.lab.errors import HostError
 from kafkalab.lessons.facts import Facts
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry, registry_at

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from typing import Final, NamedTuple
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.workload.programs.roster import ProgramRoster
 
 READY_TIMEOUT_S: Final = 60.0

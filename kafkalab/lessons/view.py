@@ -8,7 +8,7 @@ from kafkalab.lessons.sights import ALL_CONTROLS
 from kafkalab.lessons.text import Text
 
 if TYPE_CHECKING:
-    from kafkalab.lab.command import Call
+    from kafkalab.cluster.command import Call
 
 
 class Phase(Enum):

@@ -14,19 +14,19 @@ from kafkalab.analysis.applications.inputs import applications_between, topics_r
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.dead_letters import dead_letter_of
 from kafkalab.client.errors import Cancelled, ClientError, TimedOut
+from kafkalab.cluster.arguments import check_types
+from kafkalab.cluster.errors import FilterWarning, HostError, InvalidArgument
+from kafkalab.cluster.interface import ClusterInterface
+from kafkalab.cluster.queries.applications import status_sentence
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import counted, edited, one_line, translatable
-from kafkalab.lab.arguments import check_types
-from kafkalab.lab.errors import FilterWarning, HostError, InvalidArgument
-from kafkalab.lab.interface import ClusterInterface
-from kafkalab.lab.queries.applications import status_sentence
 
 if TYPE_CHECKING:
     from kafkalab.analysis.schema_ids import Part
+    from kafkalab.cluster.admin import AdminClient
+    from kafkalab.cluster.options import RecordOptions
     from kafkalab.engine.telemetry.applications import ApplicationSummary
     from kafkalab.engine.telemetry.findings import Finding
-    from kafkalab.lab.admin import AdminClient
-    from kafkalab.lab.options import RecordOptions
     from kafkalab.records.finding import Matches, MatchReader, TopicRecord
     from kafkalab.records.formats import RegistryAddress
     from kafkalab.records.writing.conventions import Conventions

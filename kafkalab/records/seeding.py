@@ -11,13 +11,13 @@ from kafkalab.client.group_descriptions import list_groups
 from kafkalab.client.groups import positions
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.client.topics import retry_on_new
+from kafkalab.cluster.admin import CLIENT_ID
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.lab.admin import CLIENT_ID
 from kafkalab.records.writing.outcome import reporting_outcome
 from kafkalab.records.writing.producer import NewRecord, Producer
 
 if TYPE_CHECKING:
-    from kafkalab.lab.local.cluster import BaseCluster
+    from kafkalab.cluster.local.cluster import BaseCluster
 
 
 class SeededRecord(NamedTuple):

@@ -11,20 +11,20 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.cluster.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
-from kafkalab.lab.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
-from kafkalab.lab.errors import HostError
 from kafkalab.registry.topic import TOPIC, create_if_missing
 from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from starlette.types import ASGIApp
 
+    from kafkalab.cluster.admin import AdminClient
+    from kafkalab.cluster.options import ClusterOptions
     from kafkalab.engine.telemetry.hub import TelemetryHub
-    from kafkalab.lab.admin import AdminClient
-    from kafkalab.lab.options import ClusterOptions
     from kafkalab.registry.state import State
     from kafkalab.registry.store import Store
 

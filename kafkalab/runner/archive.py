@@ -9,10 +9,7 @@ from typing import Final
 
 import msgspec
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.engine.telemetry.runs import OutputLine
-from kafkalab.lab.data_dir.output_files import (
+from kafkalab.cluster.data_dir.output_files import (
     FILE_BYTES_MAX,
     FILE_VERSION,
     FILES_MAX,
@@ -27,8 +24,11 @@ from kafkalab.lab.data_dir.output_files import (
     output_files,
     path_of,
 )
-from kafkalab.lab.runs.limits import shortened
-from kafkalab.lab.runs.reports import ReportedException
+from kafkalab.cluster.runs.limits import shortened
+from kafkalab.cluster.runs.reports import ReportedException
+from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.engine.telemetry.running_clock import running_s
+from kafkalab.engine.telemetry.runs import OutputLine
 
 _log = logging.getLogger("kafkalab.runner")
 

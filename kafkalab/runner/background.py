@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from kafkalab.lab.processes.child_process import ChildProcess
+from kafkalab.cluster.processes.child_process import ChildProcess
 
 _log = logging.getLogger(__name__)
 

@@ -7,15 +7,15 @@ from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from pathlib import Path
 
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.processes.executables import find_executable
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import parent_link
+from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, without_terminal
 from kafkalab.control.client import ControlClient
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.descriptors import raise_limit
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.processes.executables import find_executable
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import parent_link
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, without_terminal
 from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch
 from kafkalab.runner.remote import RemoteCluster

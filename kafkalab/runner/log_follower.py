@@ -6,12 +6,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.cluster.runs.marking import marking
+from kafkalab.cluster.runs.sources import Sources, with_source
 from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import Run
-from kafkalab.lab.runs.marking import marking
-from kafkalab.lab.runs.sources import Sources, with_source
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.log_file import LogFile
 from kafkalab.runner.naming import id_of

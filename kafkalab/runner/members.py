@@ -9,8 +9,8 @@ from typing import Final
 
 import psutil
 
+from kafkalab.cluster.runs.limits import PIDS_MAX
 from kafkalab.engine.server.applications.run_clients import own_start_id, start_id_of
-from kafkalab.lab.runs.limits import PIDS_MAX
 
 _CONSOLE_HOST: Final = "conhost.exe"
 """Windows starts this child for a process with a new console, and ends it with the console."""

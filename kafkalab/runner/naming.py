@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.cluster.processes.executables import find_executable
 from kafkalab.engine.server.applications.process_names import is_python, program_of
-from kafkalab.lab.processes.executables import find_executable
 
 _LAUNCHERS: Final = frozenset({"uv", "poetry", "pipenv", "pdm", "hatch"})
 """Tools whose ``run`` command is followed by the real command."""

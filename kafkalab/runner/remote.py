@@ -9,11 +9,11 @@ from collections.abc import Mapping, Sequence
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, UNBUFFERED, ClusterEnvironment, without_terminal
+from kafkalab.cluster.runs.reports import RunReply, RunReport, RunRequest
 from kafkalab.control.client import ControlClient, ControlError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES, UNBUFFERED, ClusterEnvironment, without_terminal
-from kafkalab.lab.runs.reports import RunReply, RunReport, RunRequest
 from kafkalab.runner.program import Launch
 from kafkalab.runner.reporter import ClusterGone, ReportRejected
 
@@ -74,8 +74,8 @@ class RemoteCluster:
         return self._query("runs")
 
     def _query(self, name: str) -> list[Any]:
-        from kafkalab.lab.interface import QUERIES
-        from kafkalab.lab.queries.serialization import decode_result
+        from kafkalab.cluster.interface import QUERIES
+        from kafkalab.cluster.queries.serialization import decode_result
 
         try:
             return list(decode_result(QUERIES[name], self._post(name)))

@@ -10,17 +10,17 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.output.repeats import RepeatedLine
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.processes.executables import find_executable
+from kafkalab.cluster.runs.marking import marking
+from kafkalab.cluster.runs.reports import ReportedException, ReportedSample, RunRequest
+from kafkalab.cluster.runs.sources import Sources, with_source
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
 from kafkalab.engine.telemetry.identity import NAME_VARIABLE
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, KillReason, OutputLine, Run, RunOrigin
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.processes.executables import find_executable
-from kafkalab.lab.runs.marking import marking
-from kafkalab.lab.runs.reports import ReportedException, ReportedSample, RunRequest
-from kafkalab.lab.runs.sources import Sources, with_source
 from kafkalab.runner.buffer import OutputBuffer, wall_ms
 from kafkalab.runner.naming import id_of, name_of
 from kafkalab.runner.program import STOP_GRACE_S, Launch, Program

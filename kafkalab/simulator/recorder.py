@@ -7,12 +7,12 @@ from pathlib import Path
 
 from kafkalab.analysis.recording.about import About, RecordedNode
 from kafkalab.analysis.recording.recorder import Recorder
+from kafkalab.cluster.nodes.link_faults import links_level
+from kafkalab.cluster.snapshot import keys_of_node
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, Level, LevelKey, LinksKey, RulesKey
 from kafkalab.engine.telemetry.rules import RulesLevel
-from kafkalab.lab.nodes.link_faults import links_level
-from kafkalab.lab.snapshot import keys_of_node
 from kafkalab.simulator.checks.ledger import keep_ledger
 from kafkalab.simulator.world.machine import WALL_START_MS
 from kafkalab.simulator.world.world import SimWorld

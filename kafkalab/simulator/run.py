@@ -7,11 +7,11 @@ from pathlib import Path
 from random import Random
 from typing import Final
 
+from kafkalab.cluster.plan.fast import with_fast_defaults
+from kafkalab.cluster.processes.collector import collecting_rarely
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.metadata.image import CONFIG_GROUP
 from kafkalab.engine.telemetry.events import LogCompacted
-from kafkalab.lab.plan.fast import with_fast_defaults
-from kafkalab.lab.processes.collector import collecting_rarely
 from kafkalab.simulator.checks.deliveries import check_deliveries
 from kafkalab.simulator.checks.history import Anomaly, History, Outcome, check_history
 from kafkalab.simulator.checks.invariants import Invariants

@@ -6,11 +6,11 @@ from contextlib import closing
 from functools import partial
 from typing import Final
 
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.runs.environment import without_terminal
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.runs.environment import without_terminal
 from kafkalab.runner.locale_coercion import without_coerced_locale
 from kafkalab.runner.program import Launch
 from kafkalab.runner.runner import Runner, RunOptions

@@ -4,8 +4,8 @@ import os
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
+from kafkalab.cluster.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES, ClusterEnvironment
 from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
-from kafkalab.lab.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES, ClusterEnvironment
 
 if TYPE_CHECKING:
     from kafkalab.host.cluster import LocalCluster
@@ -28,7 +28,7 @@ def parse_variables(texts: Iterable[str]) -> dict[str, str]:
 def cluster_environment(cluster: LocalCluster) -> ClusterEnvironment:
     """Return the environment of a cluster in this process."""
     # Imported lazily, because kafkalab run needs this module but no cluster.
-    from kafkalab.lab.local.environment import environment_of
+    from kafkalab.cluster.local.environment import environment_of
 
     # If the control API is off, clear any inherited control API variables. Otherwise, the application could inject faults into a different
     # KafkaLab cluster.

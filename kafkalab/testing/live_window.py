@@ -8,9 +8,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.control.client import ControlClient
 from kafkalab.host.cluster import LocalCluster
-from kafkalab.lab.errors import HostError
 
 OPEN_TIMEOUT_S: Final = 120.0
 CLOSE_TIMEOUT_S: Final = 10.0

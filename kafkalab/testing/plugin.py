@@ -231,8 +231,8 @@ def _patch_environment(config: pytest.Config, lab: Lab) -> Iterator[None]:
 @contextmanager
 def _reporting_option_errors() -> Iterator[None]:
     """Report an invalid option as a one-line error, without a traceback of KafkaLab's internals."""
+    from kafkalab.cluster.errors import HostError
     from kafkalab.engine.common.config import ConfigError
-    from kafkalab.lab.errors import HostError
 
     try:
         yield

@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.client.client import GROUP_KEY, TRANSACTION_KEY
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.new_topics import NewTopic
+from kafkalab.cluster.nodes.node_supervisor import RunState
+from kafkalab.cluster.queries.state import READY_TIMEOUT_S
+from kafkalab.cluster.reset import ClusterReset
 from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.host.api import Lab
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.new_topics import NewTopic
-from kafkalab.lab.nodes.node_supervisor import RunState
-from kafkalab.lab.queries.state import READY_TIMEOUT_S
-from kafkalab.lab.reset import ClusterReset
 from kafkalab.testing.live_window import LiveWindow
 
 _REPLICAS_OF: Final = {GROUP_KEY: "offsets.topic.replication.factor", TRANSACTION_KEY: "transaction.state.log.replication.factor"}

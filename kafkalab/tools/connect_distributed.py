@@ -29,11 +29,11 @@ def worker_command(mode: str, words: str, example: str) -> ToolCommand:
 
 
 def _run_worker(mode: str, call: ToolCall) -> int:
-    from kafkalab.lab.java.guard import with_guard
-    from kafkalab.lab.java.listeners import loopback_listeners
-    from kafkalab.lab.java.runtime import find_java
-    from kafkalab.lab.java.settings import REST_PORT
-    from kafkalab.lab.plan.ports import is_port_free
+    from kafkalab.cluster.java.guard import with_guard
+    from kafkalab.cluster.java.listeners import loopback_listeners
+    from kafkalab.cluster.java.runtime import find_java
+    from kafkalab.cluster.java.settings import REST_PORT
+    from kafkalab.cluster.plan.ports import is_port_free
 
     if not call.words:
         raise UsageError(f"USAGE: {call.program} [-daemon] connect-{mode}.properties")

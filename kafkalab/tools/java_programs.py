@@ -7,15 +7,15 @@ from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.terminal_output import unescaped
 from kafkalab.engine.telemetry.java import JavaKind
-from kafkalab.lab.errors import HostError
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import Option
 
 if TYPE_CHECKING:
-    from kafkalab.lab.java.jars import PinnedJar
+    from kafkalab.cluster.java.jars import PinnedJar
 
 JAR_OPTIONS: Final = (
     Option("download", "Download missing JARs without asking."),
@@ -29,8 +29,8 @@ def provide_jars(kind: JavaKind, *, download: bool, kafka_home: str | None = Non
 
     :raises HostError: if Java or the jars are unavailable. The message tells the user what to do.
     """
-    from kafkalab.lab.java.jars import missing_jars
-    from kafkalab.lab.java.runtime import find_java
+    from kafkalab.cluster.java.jars import missing_jars
+    from kafkalab.cluster.java.runtime import find_java
 
     find_java()
     download_jars(missing_jars(kind, kafka_home), is_allowed=download, alternative=", or set KAFKALAB_KAFKA_HOME to a Kafka installation")
@@ -46,8 +46,8 @@ def download_jars(missing: Sequence[PinnedJar], *, is_allowed: bool, alternative
     from rich.console import Console
     from rich.progress import BarColumn, DownloadColumn, Progress
 
-    from kafkalab.lab.java.download import fetch_jars, maven_repository
-    from kafkalab.lab.java.jars import cache_folder, megabytes_of
+    from kafkalab.cluster.java.download import fetch_jars, maven_repository
+    from kafkalab.cluster.java.jars import cache_folder, megabytes_of
 
     need = f"This needs {megabytes_of(missing)} MB of Apache Kafka JARs, which are downloaded once from {maven_repository().host}"
     if not is_allowed and not _is_confirmed(f"{need} into {cache_folder()}.\nDownload them? [y/N] "):
@@ -72,11 +72,11 @@ def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable
     :param words_in: a callback that returns the Java program's arguments. It receives a temporary directory in which it may create files.
     :param again: the tool name and arguments. If ``-daemon`` is given, they are used to relaunch KafkaLab in the background.
     """
-    from kafkalab.lab.java.guard import guard_jar
-    from kafkalab.lab.java.jars import class_path
-    from kafkalab.lab.java.runtime import find_java
-    from kafkalab.lab.java.workspace import JavaWorkspace
-    from kafkalab.lab.processes.signals import end_signals, handle_signals
+    from kafkalab.cluster.java.guard import guard_jar
+    from kafkalab.cluster.java.jars import class_path
+    from kafkalab.cluster.java.runtime import find_java
+    from kafkalab.cluster.java.workspace import JavaWorkspace
+    from kafkalab.cluster.processes.signals import end_signals, handle_signals
 
     kafka_home = call.text("kafka-home")
     try:

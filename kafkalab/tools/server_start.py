@@ -22,9 +22,9 @@ DAEMON: Final = Option("daemon", "Run in the background and write the output to 
 
 
 def _start(call: ToolCall) -> int:
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.plan.settings import read_settings
-    from kafkalab.lab.standalone.node import NotFormatted, single_node_spec
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.plan.settings import read_settings
+    from kafkalab.cluster.standalone.node import NotFormatted, single_node_spec
 
     if not call.words:
         raise UsageError(f"USAGE: {call.program} [-daemon] server.properties [--override property=value]*")
@@ -44,7 +44,7 @@ def _start(call: ToolCall) -> int:
 
 def log_as_server() -> None:
     """Send log messages and the node's events to stderr."""
-    from kafkalab.lab.processes.log_format import log_to_stderr
+    from kafkalab.cluster.processes.log_format import log_to_stderr
 
     log_to_stderr()
     logging.getLogger("kafkalab").setLevel(logging.INFO)

@@ -10,8 +10,8 @@ from kafkalab.tools.server_start import DAEMON, log_as_server, run_server
 
 
 def _start(call: ToolCall) -> int:
-    from kafkalab.lab.errors import HostError
-    from kafkalab.lab.standalone.zookeeper import single_zookeeper_spec
+    from kafkalab.cluster.errors import HostError
+    from kafkalab.cluster.standalone.zookeeper import single_zookeeper_spec
 
     if len(call.words) != 1:
         raise UsageError(f"USAGE: {call.program} [-daemon] zookeeper.properties")

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.client.built_in_names import DEMO_APPLICATIONS
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.commands.logs import LogCommands
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.snapshot import TopicSnapshot, build_topic_snapshot
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel, SegmentsLevel
-from kafkalab.lab.commands.logs import LogCommands
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.snapshot import TopicSnapshot, build_topic_snapshot
 from kafkalab.workload.ownership import TopicIds
 from kafkalab.workload.programs.presets import SAMPLE_CONSUMERS
 from kafkalab.workload.programs.spec import ProgramSpec

@@ -9,12 +9,12 @@ from typing import Annotated, Any, Final
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.command import Call, Command, Settings, command, commands_of
+from kafkalab.cluster.commands.cluster import setting_text
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.lab.command import Call, Command, Settings, command, commands_of
-from kafkalab.lab.commands.cluster import setting_text
-from kafkalab.lab.errors import HostError
 from kafkalab.records.formats import FormatError
 from kafkalab.records.times import TimeError, parse_time
 from kafkalab.records.writing.drafts import Draft, Typed

@@ -18,13 +18,13 @@ from kafkalab.client.groups import delete_offsets, fetch_offsets, members_of
 from kafkalab.client.offsets import log_ranges, partitions_of
 from kafkalab.client.partition_requests import checked
 from kafkalab.client.topics import creation_request, retry_on_new
+from kafkalab.cluster.data_dir.traffic_state import TrafficState, TrafficStore
+from kafkalab.cluster.local.readiness import READY_TOPIC
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import TopicKey, TopicLevel
-from kafkalab.lab.data_dir.traffic_state import TrafficState, TrafficStore
-from kafkalab.lab.local.readiness import READY_TOPIC
 from kafkalab.registry.topic import TOPIC as SCHEMAS_TOPIC
 from kafkalab.workload.programs.presets import free_name
 

@@ -8,8 +8,8 @@ from collections.abc import Callable, Collection
 from functools import partial
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.errors import HostError
 from kafkalab.workload.status import ClientState, WorkloadStatus
 
 WORKLOAD: Final = "kafkalab.workload.traffic:Workload"

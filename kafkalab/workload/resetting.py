@@ -8,10 +8,10 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.coordinators import ask_coordinator
 from kafkalab.client.errors import ClientError
 from kafkalab.client.groups import delete_group, fetch_offsets, members_of, remove_members
+from kafkalab.cluster.nodes.node_supervisor import DOWN, RunState
+from kafkalab.cluster.plan.layout import BROKER
+from kafkalab.cluster.snapshot import ClusterSnapshot
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.nodes.node_supervisor import DOWN, RunState
-from kafkalab.lab.plan.layout import BROKER
-from kafkalab.lab.snapshot import ClusterSnapshot
 
 if TYPE_CHECKING:
     from kafkalab.host.cluster import ClusterHost

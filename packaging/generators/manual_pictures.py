@@ -34,12 +34,12 @@ from PySide6.QtWidgets import QApplication, QWidget
 from tutorial import follow_tutorial
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.cluster.new_topics import NewTopic
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.project.procfile import ProjectStart, read_procfile
 from kafkalab.control.discovery import DIRECTORY_VARIABLE
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.exercises.exercise import find_exercise
-from kafkalab.lab.new_topics import NewTopic
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.project.procfile import ProjectStart, read_procfile
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec

@@ -11,11 +11,11 @@ import tempfile
 from pathlib import Path
 from zipfile import ZipFile, ZipInfo
 
+from kafkalab.cluster.java.guard import GUARD_CLASS, guard_jar
+from kafkalab.cluster.java.jars import class_path
+from kafkalab.cluster.java.runtime import VERSION_MIN
+from kafkalab.cluster.java.streams_demos import demo_jar
 from kafkalab.engine.telemetry.java import JavaKind
-from kafkalab.lab.java.guard import GUARD_CLASS, guard_jar
-from kafkalab.lab.java.jars import class_path
-from kafkalab.lab.java.runtime import VERSION_MIN
-from kafkalab.lab.java.streams_demos import demo_jar
 
 
 def build(target: Path, kind: JavaKind, services: dict[str, str]) -> None:

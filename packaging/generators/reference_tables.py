@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.analysis.findings.kinds import DIAGNOSES
-from kafkalab.lab.commands.cluster import COMMANDS
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS
 from kafkalab.tools.table import TOOLS
 

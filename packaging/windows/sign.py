@@ -12,9 +12,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.java.download import fetch_jars
-from kafkalab.lab.java.jars import PinnedJar
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.java.download import fetch_jars
+from kafkalab.cluster.java.jars import PinnedJar
 
 JSIGN: Final = PinnedJar("net.jsign:jsign:7.5", 2_195_398, "602a51c3545a6dc4fb99bd2ea7152b26d1345916d0c93ddfbd5936cb735af91c")
 TOOLS: Final = {"java": "default-jre-headless"}

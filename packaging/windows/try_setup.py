@@ -48,7 +48,7 @@ USERS_DATA: Final = dict.fromkeys(
 MAKE_CLUSTERS: Final = """
 from kafkalab import Lab
 from kafkalab.app.places import library_beside, settings_path
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 
 library = library_beside(settings_path())
 for folder in (library.default_folder, library.create("Second", ClusterOptions(), "").folder):

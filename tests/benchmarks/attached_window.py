@@ -20,9 +20,9 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import BrokerMetadata, ClusterMetadata
-from kafkalab.lab.attached import host
-from kafkalab.lab.attached.poller import Poller
-from kafkalab.lab.attached.statuses import StatusKeeper
+from kafkalab.cluster.attached import host
+from kafkalab.cluster.attached.poller import Poller
+from kafkalab.cluster.attached.statuses import StatusKeeper
 from kafkalab.ui.model.core.attachment import Attachment
 from tests.support.fakes.large_cluster_client import BROKERS, PARTITIONS, SyntheticClient
 from tests.support.ports import free_port

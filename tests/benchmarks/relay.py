@@ -9,8 +9,8 @@ from pathlib import Path
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 
-from kafkalab.lab.containers.compose.cluster import read_compose
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.containers.compose.cluster import read_compose
+from kafkalab.cluster.options import ClusterOptions
 from tests.support.namespaces.isolation import isolated
 from tests.support.namespaces.network import ProjectNetwork, running
 from tests.support.waiting import WAIT_S, wait_for

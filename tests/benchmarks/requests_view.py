@@ -14,7 +14,7 @@ from pathlib import Path
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.request_feed import RequestFeed
 from kafkalab.ui.shell.services.requests import REQUESTS

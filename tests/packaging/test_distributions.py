@@ -24,7 +24,7 @@ TEST_TOOLS = (
 )
 USERS_OF_LIBRARIES = (
     *("control", "registry", "analysis/recording", "records/formats", "records/test_filters.py", "engine/record", "engine/security"),
-    *("engine/tls", "engine/server/applications", "lab/queries", "connect", "cli/test_cli.py"),
+    *("engine/tls", "engine/server/applications", "cluster/queries", "connect", "cli/test_cli.py"),
 )
 """The unit tests of the code that calls the dependencies."""
 DIFFER_AT_LOWER_BOUNDS = (
@@ -105,7 +105,7 @@ def test_headless_names_what_it_lacks(environment: Environment) -> None:
     assert not list(environment.scripts.glob("kafka-*"))
     environment.create_topic()
     prepare_download = (
-        "from kafkalab.lab.java import download, jars\n"
+        "from kafkalab.cluster.java import download, jars\n"
         "download.fetch_jars([], print)\n"
         "assert jars.pinned_jars('connect') and jars.pinned_jars('word-count')"
     )

@@ -5,10 +5,10 @@ import json
 import pytest
 
 from kafkalab import Finding, LedgerEntry, Trace, TracedReader, TracedRecord
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.queries.serialization import convert_arguments
 from kafkalab.control.openapi import openapi_document
 from kafkalab.engine.telemetry.applications import InstanceSummary
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.queries.serialization import convert_arguments
 
 RELEASED_FIELDS = {
     Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_over request_ids deed "
@@ -47,9 +47,9 @@ def test_a_released_finding_is_accepted_over_http():
 
 
 def test_the_ledgers_offset_range_keeps_its_schema_name():
-    assert openapi_document()["components"]["schemas"]["kafkalab.lab.queries.serialization.OffsetRange"]["required"] == ["start", "end"]
+    assert openapi_document()["components"]["schemas"]["kafkalab.cluster.queries.serialization.OffsetRange"]["required"] == ["start", "end"]
 
 
 def test_no_other_schema_is_renamed_by_a_class_with_the_same_name():
     qualified = {name for name in openapi_document()["components"]["schemas"] if name.startswith("kafkalab")}
-    assert qualified == {"kafkalab.engine.telemetry.evidence.OffsetRange", "kafkalab.lab.queries.serialization.OffsetRange"}
+    assert qualified == {"kafkalab.engine.telemetry.evidence.OffsetRange", "kafkalab.cluster.queries.serialization.OffsetRange"}

@@ -10,6 +10,10 @@ from unittest.mock import patch
 from kafkalab.analysis.findings.examiner import Examiner
 from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.client.client import KafkaClient
+from kafkalab.cluster.attached.host import AttachedCluster
+from kafkalab.cluster.attached.rounds import Round
+from kafkalab.cluster.attached.statuses import StatusKeeper
+from kafkalab.cluster.watchers.findings import ROUND_S
 from kafkalab.engine.capture.packing import unpack
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
@@ -20,10 +24,6 @@ from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, S
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, Level, LevelKey
 from kafkalab.engine.telemetry.ring import RingUpdate
-from kafkalab.lab.attached.host import AttachedCluster
-from kafkalab.lab.attached.rounds import Round
-from kafkalab.lab.attached.statuses import StatusKeeper
-from kafkalab.lab.watchers.findings import ROUND_S
 from tests.conformance.status import bugs
 from tests.conformance.status.run import FEEDER, PARTITIONS, Run, Track, Truth
 from tests.replays.run_file import Fault, LocalInputs, PolledInputs, RecordedRun, Subject

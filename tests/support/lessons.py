@@ -6,13 +6,13 @@ from pathlib import Path
 from typing import Any, Final, cast
 
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import ForwardedCommands
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.snapshot import ClusterSnapshot, NodeFacts, build_snapshot
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import ForwardedCommands
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.snapshot import ClusterSnapshot, NodeFacts, build_snapshot
 from kafkalab.lessons.stage import LessonStage
 from kafkalab.workload.programs.roster import ProgramRoster
 

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Final
 
-from kafkalab.lab.plan.ports import PORT_RANGE_VARIABLE, is_port_free
+from kafkalab.cluster.plan.ports import PORT_RANGE_VARIABLE, is_port_free
 
 HOST: Final = "127.0.0.1"
 RANGE_SIZE: Final = 700

@@ -11,9 +11,9 @@ from typing import Any, Final
 
 import pytest
 
+from kafkalab.cluster.local import cluster as local_cluster
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.host.cluster import LocalCluster
-from kafkalab.lab.local import cluster as local_cluster
 from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -1,8 +1,8 @@
 """Provides lessons with information about nodes, the controller quorum and network links."""
 
+from kafkalab.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import LinksKey
-from kafkalab.lab.snapshot import NodeSnapshot
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity
 

@@ -1,9 +1,9 @@
 """Provides lessons with information about topics, partitions and their logs."""
 
 from kafkalab.client.configs import topic_values
+from kafkalab.cluster.snapshot import PartitionSnapshot
 from kafkalab.engine.common.config.topic_definitions import ZOOKEEPER_TOPIC_CONFIGS
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.lab.snapshot import PartitionSnapshot
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, partition_named, quantity

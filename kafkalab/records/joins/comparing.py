@@ -11,9 +11,9 @@ from kafkalab.analysis.joins.results import JoinReport, KeyComparison, Role
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_streams_topic
-from kafkalab.lab.errors import HostError
 from kafkalab.records.joins.matching import Match, Matcher
 from kafkalab.records.joins.reading import RECORDS_MAX, TopicKeys, read_keys
 from kafkalab.records.joins.report import comparison_of, output_note, retention_note

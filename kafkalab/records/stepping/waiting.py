@@ -7,10 +7,10 @@ from typing import Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.errors import InvalidArgument
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.stepping import SteppedRecord
-from kafkalab.lab.errors import InvalidArgument
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.finding import decoder_for
 from kafkalab.records.formats import RegistryAddress

@@ -4,14 +4,14 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.cluster.arguments import check_types
+from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import GLOBAL_CONSUMER, instance_of, store_of
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey, GroupOffsetKey
 from kafkalab.engine.telemetry.streams import StreamsFacts
 from kafkalab.engine.telemetry.view import LevelView
-from kafkalab.lab.arguments import check_types
-from kafkalab.lab.errors import HostError, InvalidArgument
 from kafkalab.records.exchange import TIMEOUT_S, RecordExchange
 
 if TYPE_CHECKING:

@@ -12,10 +12,10 @@ from kafkalab.analysis.trace.results import LONGER_VALUES_MAX, Trace, TracedReco
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.ledger import LedgerEntry
-from kafkalab.lab.errors import HostError
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, RegistryAddress, automatic
 from kafkalab.records.reading.logs import CLIENT_ID

@@ -5,8 +5,8 @@ from contextlib import contextmanager
 from typing import Final
 
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.lab.errors import HostError
 from kafkalab.records.writing.producer import Producer
 
 NOTHING_WRITTEN: Final = translatable("Nothing was written.")

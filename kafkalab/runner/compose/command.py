@@ -4,9 +4,9 @@ import time
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.lab.containers.docker.docker_cli import docker_environment
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.processes.process_tree import ProcessTree, Streams
+from kafkalab.cluster.containers.docker.docker_cli import docker_environment
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.processes.process_tree import ProcessTree, Streams
 from kafkalab.runner.channel import Channel, Sink
 
 OUTPUT_WAIT_S: Final = 5.0

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.lab.containers.docker.docker_cli import Container, engine_ms
+from kafkalab.cluster.containers.docker.docker_cli import Container, engine_ms
 from kafkalab.runner.lines import LINE_BYTES_MAX
 
 EVENTS_MAX: Final = 500

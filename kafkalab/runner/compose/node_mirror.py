@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from kafkalab.runner.compose.relay_states import NodeAction
 
 _log = logging.getLogger(__name__)

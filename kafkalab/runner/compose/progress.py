@@ -5,8 +5,8 @@ from collections import deque
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, Literal, NamedTuple
 
-from kafkalab.lab.containers.docker.docker_cli import Container
-from kafkalab.lab.runs.limits import shortened
+from kafkalab.cluster.containers.docker.docker_cli import Container
+from kafkalab.cluster.runs.limits import shortened
 from kafkalab.runner.buffer import BufferedOutput, Chunk
 from kafkalab.runner.lines import LineSplitter
 

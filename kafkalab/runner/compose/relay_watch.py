@@ -5,9 +5,9 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final
 
-from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, is_project_down, query
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.up import UpPlan
+from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, is_project_down, query
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.up import UpPlan
 from kafkalab.runner.compose.events import Events
 from kafkalab.runner.compose.node_mirror import CallCluster, NodeMirror
 from kafkalab.runner.compose.relay_run import RelayRun

@@ -12,12 +12,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.containers.compose.relays import DOCKER_HOST
-from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, list_containers, query, query_json
-from kafkalab.lab.containers.docker.override import RELAY_IMAGE, override_text, relay_target, save_override
-from kafkalab.lab.containers.docker.sessions import SessionLock
-from kafkalab.lab.containers.docker.tools_image import (
+from kafkalab.cluster.containers.compose.relays import DOCKER_HOST
+from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, list_containers, query, query_json
+from kafkalab.cluster.containers.docker.override import RELAY_IMAGE, override_text, relay_target, save_override
+from kafkalab.cluster.containers.docker.sessions import SessionLock
+from kafkalab.cluster.containers.docker.tools_image import (
     TOOLS_IMAGE,
     bind_mounts,
     build_arguments,
@@ -25,7 +24,8 @@ from kafkalab.lab.containers.docker.tools_image import (
     tools_image_state,
     write_build_context,
 )
-from kafkalab.lab.containers.docker.up import EXIT_UNREACHABLE, UpPlan, named_services, probe_program
+from kafkalab.cluster.containers.docker.up import EXIT_UNREACHABLE, UpPlan, named_services, probe_program
+from kafkalab.engine.common.texts import translatable
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.node_mirror import CallCluster
 from kafkalab.runner.compose.progress import ComposeOutput, ServiceImage, ServiceProgress

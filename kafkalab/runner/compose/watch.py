@@ -7,12 +7,12 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, Final
 
+from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, list_containers
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.up import UpPlan
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.runs.marking import marking
 from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.lab.containers.docker.docker_cli import Container, DockerError, list_containers
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.up import UpPlan
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.runs.marking import marking
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.container_run import ContainerRun

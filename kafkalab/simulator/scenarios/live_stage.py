@@ -11,6 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
+from kafkalab.cluster.options import Isolation
+from kafkalab.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.ids import uuid_from_text
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -23,8 +25,6 @@ from kafkalab.engine.telemetry.levels import (
     TopicKey,
 )
 from kafkalab.host.api import Lab
-from kafkalab.lab.options import Isolation
-from kafkalab.lab.snapshot import NodeSnapshot
 from kafkalab.simulator.scenarios.stage import (
     CLIENT_ID,
     QUICK,

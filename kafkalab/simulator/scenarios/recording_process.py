@@ -3,9 +3,9 @@
 from functools import partial
 
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.lab.loggers import SILENT, set_cluster_log_level
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import parent_link
+from kafkalab.cluster.loggers import SILENT, set_cluster_log_level
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import parent_link
 from kafkalab.simulator.scenarios.catalogue import find
 from kafkalab.simulator.scenarios.scenario import play
 from kafkalab.simulator.scenarios.sim_stage import SimStage

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from kafkalab.simulator.scenarios.stage import ScenarioStage, Setup, Step, Violated
 from kafkalab.simulator.world.environment import SimulationFailed
 

@@ -10,14 +10,14 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import ForwardedCommands, setting_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.recorded import Sight
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import ForwardedCommands, setting_text
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor, CreateTopicsRequest
@@ -125,7 +125,7 @@ class NodeFiles(ABC):
 
 
 class Cluster(Protocol):
-    """A live or simulated cluster. Both accept the commands in :mod:`kafkalab.lab.commands.cluster`."""
+    """A live or simulated cluster. Both accept the commands in :mod:`kafkalab.cluster.commands.cluster`."""
 
     @property
     def broker_ids(self) -> tuple[int, ...]: ...

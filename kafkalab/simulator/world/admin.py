@@ -7,12 +7,12 @@ import uuid
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.cluster.commands.cluster import setting_text
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.configs import Operation
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
-from kafkalab.lab.commands.cluster import setting_text
 from kafkalab.simulator.world.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, SimClient
 from kafkalab.simulator.world.environment import SimEnvironment
 from kafkalab.simulator.world.loop import Address

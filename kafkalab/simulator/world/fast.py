@@ -1,4 +1,4 @@
-"""Fast mode in a simulation: the controller is told which brokers are down, as in :mod:`kafkalab.lab.watchers.dead_brokers`."""
+"""Fast mode in a simulation: the controller is told which brokers are down, as in :mod:`kafkalab.cluster.watchers.dead_brokers`."""
 
 from dataclasses import replace
 from functools import partial

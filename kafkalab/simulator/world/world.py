@@ -12,6 +12,7 @@ from functools import cached_property
 from itertools import product
 from typing import Any, Final
 
+from kafkalab.cluster.command import CLIENTS_NAME, Party
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
@@ -20,7 +21,6 @@ from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, Meta
 from kafkalab.engine.metadata.image import CONFIG_TOPIC
 from kafkalab.engine.telemetry.events import ClockJumped, LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.rules import Change, Rule, RuleChanged, RuleState
-from kafkalab.lab.command import CLIENTS_NAME, Party
 from kafkalab.simulator.world.admin import SimAdmin
 from kafkalab.simulator.world.cluster import SimCluster
 from kafkalab.simulator.world.machine import SimClock
@@ -30,7 +30,7 @@ COMMAND_WITHIN_MS: Final = 60_000.0
 
 
 class SimWorld(SimCluster):
-    """A simulated cluster that supports a subset of :class:`~kafkalab.lab.commands.cluster.ClusterCommands`.
+    """A simulated cluster that supports a subset of :class:`~kafkalab.cluster.commands.cluster.ClusterCommands`.
 
     The commands take the same arguments, except for timeouts.
     """

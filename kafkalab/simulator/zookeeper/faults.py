@@ -10,10 +10,10 @@ from functools import partial
 from random import Random
 from typing import Any, Final
 
+from kafkalab.cluster.command import Party
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.zookeeper.ensemble.wire import OpCode, ZkReply, ZkRequest
 from kafkalab.engine.zookeeper.znodes import paths
-from kafkalab.lab.command import Party
 from kafkalab.simulator.faults.nemesis import Episode, beginnings
 from kafkalab.simulator.faults.wide import WideNemesis
 from kafkalab.simulator.world.node import SimNode

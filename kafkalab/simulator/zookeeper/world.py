@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, FIRST_ZOOKEEPER_ID, SERVER_KEYS
+from kafkalab.cluster.plan.settings import ensemble_settings
 from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.releases import release_named
 from kafkalab.engine.zookeeper.ensemble.zab.interface import ZabState
-from kafkalab.lab.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, FIRST_ZOOKEEPER_ID, SERVER_KEYS
-from kafkalab.lab.plan.settings import ensemble_settings
 from kafkalab.simulator.world.cluster import ip_of
 from kafkalab.simulator.world.environment import READY_WITHIN_MS
 from kafkalab.simulator.world.node import SimNode, node_directory

@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
+from kafkalab.cluster.errors import RuleRejected
+from kafkalab.cluster.nodes.rule_control import held_in
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.lab.errors import RuleRejected
-from kafkalab.lab.nodes.rule_control import held_in
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.finite_feed import ExtraRecord, Stage, numbered_record

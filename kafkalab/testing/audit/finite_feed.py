@@ -13,11 +13,11 @@ from typing import Final, NamedTuple
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import partitions_of
 from kafkalab.client.topics import retry_on_new
+from kafkalab.cluster.admin import CLIENT_ID
+from kafkalab.cluster.new_topics import NewTopic, create_missing
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.admin import CLIENT_ID
-from kafkalab.lab.new_topics import NewTopic, create_missing
 from kafkalab.records.writing.producer import NewRecord, Producer
 from kafkalab.testing.audit.feed import Feed
 

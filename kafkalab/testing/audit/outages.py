@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.host.cluster import READY_TIMEOUT_S, ClusterHost
-from kafkalab.lab.errors import HostError
 
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
 """The interval between writes to the input topics while brokers restart. The records are written more slowly so that they cover more of the

@@ -4,8 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.testing.audit.comparison import Expectation, Reference
 from kafkalab.testing.audit.faults import AnyFault
 from kafkalab.testing.audit.feed import Feed

@@ -7,8 +7,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from kafkalab.analysis.recording.file import SUFFIX, path_of_part
-from kafkalab.lab.options import RecordOptions
-from kafkalab.lab.processes.cleanup import Cleanup
+from kafkalab.cluster.options import RecordOptions
+from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 

@@ -8,9 +8,9 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.coordinators import ask_coordinator
 from kafkalab.client.group_descriptions import describe_by, list_groups
 from kafkalab.client.groups import remove_members
+from kafkalab.cluster.nodes.rule_control import held_in
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.lab.nodes.rule_control import held_in
 from kafkalab.testing.audit.testbed import Testbed
 
 AUTO_COMMIT_WAIT_S: Final = 7.0

@@ -10,10 +10,10 @@ from typing import Final
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.client.client import KafkaClient
+from kafkalab.cluster.admin import CLIENT_ID
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.admin import CLIENT_ID
 from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.finite_feed import ROUND_INTERVAL_S, FiniteFeed, Stage
 from kafkalab.testing.audit.instances import Instances

@@ -6,8 +6,8 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.telemetry.running_clock import running_ms
-from kafkalab.lab.errors import HostError
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.testing.audit.feed import feeding
 from kafkalab.testing.audit.instances import OUTPUT_BYTES_MAX, Instances, Interrupted, run_shell

@@ -10,6 +10,15 @@ from contextlib import closing, contextmanager, suppress
 from functools import partial
 from typing import Final
 
+from kafkalab.cluster.command import STOP_TIMEOUT_S
+from kafkalab.cluster.nodes.node_supervisor import QUICK_STOP_TIMEOUT_S
+from kafkalab.cluster.plan.layout import ClusterPlan, NodePlan
+from kafkalab.cluster.plan.ports import accepts_connections
+from kafkalab.cluster.plan.reach import warning_of_reach
+from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.cluster.processes.session_end import handle_session_end
+from kafkalab.cluster.processes.signals import end_signals, handle_signals
+from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.engine.common.config import settings_without_effect, warning_of
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in
@@ -18,15 +27,6 @@ from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey
-from kafkalab.lab.command import STOP_TIMEOUT_S
-from kafkalab.lab.nodes.node_supervisor import QUICK_STOP_TIMEOUT_S
-from kafkalab.lab.plan.layout import ClusterPlan, NodePlan
-from kafkalab.lab.plan.ports import accepts_connections
-from kafkalab.lab.plan.reach import warning_of_reach
-from kafkalab.lab.processes.collector import collect_rarely
-from kafkalab.lab.processes.session_end import handle_session_end
-from kafkalab.lab.processes.signals import end_signals, handle_signals
-from kafkalab.lab.watchers.event_log import EventLog
 from kafkalab.tools.servers.registry import Registration, StopRequest
 
 _log = logging.getLogger(__name__)

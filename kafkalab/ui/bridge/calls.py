@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+from kafkalab.cluster.command import CLIENTS_NAME, Call, Command, Kind, NameOf, Parameter, Party
+from kafkalab.cluster.commands.cluster import COMMANDS, ForwardedCommands, call, parse_order
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.lab.command import CLIENTS_NAME, Call, Command, Kind, NameOf, Parameter, Party
-from kafkalab.lab.commands.cluster import COMMANDS, ForwardedCommands, call, parse_order
-from kafkalab.lab.errors import HostError
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.faults import CLIENTS, pair_of
 from kafkalab.ui.model.core.links import Link

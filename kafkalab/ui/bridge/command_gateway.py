@@ -17,9 +17,9 @@ from PySide6.QtCore import QObject, Qt, Signal
 
 from kafkalab.analysis.error_catalog import entry_for
 from kafkalab.client.security import PLAINTEXT, ClusterAccess
+from kafkalab.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRejected, TaskFailed
+from kafkalab.cluster.plan.own_addresses import network_address
 from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.lab.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRejected, TaskFailed
-from kafkalab.lab.plan.own_addresses import network_address
 from kafkalab.ui.bridge.calls import Call, Several, link_of
 from kafkalab.ui.bridge.expectations.expectation import Expectation
 from kafkalab.ui.bridge.expectations.subjects import Observed
@@ -29,7 +29,7 @@ from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
 from kafkalab.ui.model.core.links import Link
 
 if TYPE_CHECKING:
-    from kafkalab.lab.interface import ClusterInterface
+    from kafkalab.cluster.interface import ClusterInterface
     from kafkalab.ui.model.core.entities import Topic
     from kafkalab.workload.remote import RemoteWorkload
     from kafkalab.workload.status import WorkloadStatus
@@ -44,7 +44,7 @@ the others.
 
 
 class Host(Protocol):
-    """The cluster interface that the gateway uses. Implementations also expose every command in :mod:`kafkalab.lab.commands` as a
+    """The cluster interface that the gateway uses. Implementations also expose every command in :mod:`kafkalab.cluster.commands` as a
     method.
     """
 

@@ -6,7 +6,7 @@ Only the command is examined. What the app knows about the cluster can be a minu
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
-from kafkalab.lab.commands.cluster import CLIENT_COMMANDS
+from kafkalab.cluster.commands.cluster import CLIENT_COMMANDS
 from kafkalab.ui.bridge.calls import Call, Several
 from kafkalab.ui.language import tr
 

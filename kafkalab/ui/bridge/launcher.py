@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.shell import shell_command
-from kafkalab.lab.project.procfile import Procfile, ProjectStart, Service
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.shell import shell_command
+from kafkalab.cluster.project.procfile import Procfile, ProjectStart, Service
 from kafkalab.ui.language import tr
 
 if TYPE_CHECKING:

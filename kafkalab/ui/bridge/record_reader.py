@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple, Protocol
 from PySide6.QtCore import QObject
 
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, Trace, TraceSubject
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.engine.common.ids import METADATA_PARTITION
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.ui.bridge.relay import application_relay
 from kafkalab.ui.language import tr
 

@@ -4,8 +4,8 @@ KafkaLab hosts.
 
 from typing import TYPE_CHECKING
 
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.interface import ClusterInterface
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.ui.language import translatable
 
 if TYPE_CHECKING:

@@ -10,9 +10,9 @@ from PySide6.QtCore import QObject, QTimer, Signal
 from kafkalab.analysis.requests.folding import FoldedRows
 from kafkalab.analysis.requests.history import HistoryChange, RequestHistory, merged, rows_at
 from kafkalab.analysis.requests.row import Row
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.queries.requests import CAPTURE_MB_MAX, CapturedRequests
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.queries.requests import CAPTURE_MB_MAX, CapturedRequests
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job, Jobs

@@ -10,18 +10,18 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.commands.cluster import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, ENSEMBLE_SIZES
+from kafkalab.cluster.plan.layout import BROKER, NODES_MAX, remembered_plan
+from kafkalab.cluster.plan.listeners import DEFAULT_PORT
+from kafkalab.cluster.saved.entry import SavedCluster
+from kafkalab.cluster.saved.folders import holds_cluster, is_of_kafka, size_of
+from kafkalab.cluster.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
+from kafkalab.cluster.saved.presets import PRESETS
 from kafkalab.control.discovery import RunningLab, lab_at, running_labs, why_incompatible
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock
-from kafkalab.lab.commands.cluster import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, ENSEMBLE_SIZES
-from kafkalab.lab.plan.layout import BROKER, NODES_MAX, remembered_plan
-from kafkalab.lab.plan.listeners import DEFAULT_PORT
-from kafkalab.lab.saved.entry import SavedCluster
-from kafkalab.lab.saved.folders import holds_cluster, is_of_kafka, size_of
-from kafkalab.lab.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
-from kafkalab.lab.saved.presets import PRESETS
 from kafkalab.ui.language import tr
 
 __all__ = [
@@ -171,9 +171,9 @@ class Switcher(QObject):
 
         :raises HostError: if the file is invalid or does not define a cluster that KafkaLab can start, or Docker is needed but not usable.
         """
-        from kafkalab.lab.containers.compose.cluster import read_compose
-        from kafkalab.lab.containers.compose.project import override_file
-        from kafkalab.lab.containers.docker.choices import Prepared, prepare_override, prepare_up
+        from kafkalab.cluster.containers.compose.cluster import read_compose
+        from kafkalab.cluster.containers.compose.project import override_file
+        from kafkalab.cluster.containers.docker.choices import Prepared, prepare_override, prepare_up
 
         files = [path, *filter(None, [override_file(path)])]
         try:
@@ -190,7 +190,7 @@ class Switcher(QObject):
 
     def check_address(self, address: str, cancel: threading.Event, properties_file: str = "") -> None:
         """Raise an error if no Kafka cluster responds at the address, or if the address belongs to the current cluster."""
-        from kafkalab.lab.attached.host import probe
+        from kafkalab.cluster.attached.host import probe
 
         cluster_id, folder = probe(address, cancel, ClientSecurity.of_file(properties_file)).cluster_id, self.current.folder
         own = None if folder is None or self.look_at(self.current).problem else remembered_plan(folder)

@@ -3,7 +3,7 @@
 from concurrent.futures import wait
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.lab.processes.child_process import ChildProcess
+from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.ui.bridge.jobs import Job
 
 if TYPE_CHECKING:

@@ -5,13 +5,13 @@ from math import inf
 from typing import TYPE_CHECKING, cast
 
 from kafkalab.analysis.requests.transfers import Content, Transfers
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 
 if TYPE_CHECKING:
     from kafkalab.analysis.requests.topic_capture import TopicCapture
+    from kafkalab.cluster.queries.requests import CapturedRequests
     from kafkalab.engine.record.batch import Record
-    from kafkalab.lab.queries.requests import CapturedRequests
 
 
 class TransferReader:

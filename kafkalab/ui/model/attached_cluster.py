@@ -28,7 +28,7 @@ _LOADED_PARTS: Final = frozenset({Part.TOPICS, Part.PARTITIONS, Part.REPLICAS})
 
 
 class AttachedModel(ClusterModel):
-    """A cluster model that receives its updates from :mod:`kafkalab.lab.attached.poller`."""
+    """A cluster model that receives its updates from :mod:`kafkalab.cluster.attached.poller`."""
 
     def __init__(self, attachment: Attachment) -> None:
         super().__init__()

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from kafkalab.client.login import SCRAM_MODULE
 from kafkalab.client.security import ClientSecurity, ClusterAccess
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.errors import HostError
 from kafkalab.workload.programs.spec import ProgramSpec
 
 

@@ -11,10 +11,10 @@ from confluent_kafka import KafkaException
 
 from kafkalab.client.errors import ClientError
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import LinkEnd, ParentLink, parent_link
 from kafkalab.workload.programs.consumer import RunningConsumer
 from kafkalab.workload.programs.manual_consumer import ManualConsumer
 from kafkalab.workload.programs.producer import FLUSH_TIMEOUT_S, RunningProducer

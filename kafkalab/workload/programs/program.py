@@ -7,9 +7,9 @@ from enum import Enum, auto
 from typing import Any, Final
 
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.common.texts import translatable
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.processes.child_process import ChildProcess
 from kafkalab.workload.programs.login import security_of
 from kafkalab.workload.programs.report import ProgramReport
 from kafkalab.workload.programs.spec import ManualStep, ProgramSpec

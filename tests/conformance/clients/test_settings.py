@@ -13,8 +13,8 @@ from kafka.admin import ConfigResource as PyConfigResource
 from kafka.admin import ConfigResourceType
 
 from kafkalab import Lab
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.errors import HostError
 from tests.support.clients.consuming import take
 from tests.support.clients.raw_client import RawClient
 from tests.support.timeouts import expire_session

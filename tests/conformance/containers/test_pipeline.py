@@ -12,10 +12,10 @@ from typing import Final, Literal, NamedTuple
 import pytest
 import yaml
 
+from kafkalab.cluster.containers.compose.cluster import read_compose
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.identity import JAVA_NAME_OPTION
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.containers.compose.cluster import read_compose
-from kafkalab.lab.options import ClusterOptions
 from tests.support.apache.apache_kafka import classpath, java_client
 from tests.support.namespaces.isolation import isolated
 from tests.support.namespaces.network import LAYOUTS, Layout, ProjectNetwork, running

@@ -11,13 +11,13 @@ import pytest
 from confluent_kafka import KafkaError, Producer, TopicPartition
 
 from kafkalab import Lab
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import Isolation
+from kafkalab.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import LogDirectoryFailed
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import Isolation
-from kafkalab.lab.snapshot import NodeSnapshot
 from tests.conformance.conftest import FAST_FAILOVER
 from tests.support.clients.raw_client import RawClient
 from tests.support.clients.steady_load import only_once, read_partition

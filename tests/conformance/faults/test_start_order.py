@@ -6,9 +6,9 @@ import time
 import pytest
 
 from kafkalab import Lab
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import Isolation
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeStarted
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import Isolation
 from tests.support.thorough import thorough
 
 pytestmark = pytest.mark.real_timeouts

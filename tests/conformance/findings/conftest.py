@@ -21,7 +21,7 @@ from kafkalab.analysis.findings.diagnoses import (
     typos,
     unfinished,
 )
-from kafkalab.lab.nodes import starvation
+from kafkalab.cluster.nodes import starvation
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.clients.patients import HOUR_MS, PATIENT_NODES, Patients
 from tests.support.clusters.retention import LATE_RETENTION

@@ -25,7 +25,7 @@ def topic():
 
 @pytest.fixture
 def one_broker(request, monkeypatch):
-    monkeypatch.setattr("kafkalab.lab.queries.applications.DISCONNECT_WAIT_S", WAIT_S)
+    monkeypatch.setattr("kafkalab.cluster.queries.applications.DISCONNECT_WAIT_S", WAIT_S)
     lab = start_lab({"brokers": 1, "controllers": 1, "identify_processes": getattr(request, "param", True), "config": QUICK_GROUPS})
     yield lab
     discard(lab)

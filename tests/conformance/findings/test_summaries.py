@@ -12,9 +12,9 @@ from kafkalab.analysis.findings.diagnoses import commits, latency, membership, p
 from kafkalab.analysis.ledger import overlaps
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.lab.errors import HostError
 from kafkalab.testing.outcomes import seed
 from kafkalab.testing.pool import discard, start_lab
 from kafkalab.testing.report import failure_report
@@ -41,7 +41,7 @@ def no_time_limits(monkeypatch):
     monkeypatch.setattr(progress.QuitsAfterBatch, "WITHIN_MS", HOUR_MS)
     monkeypatch.setattr(overlaps, "NEAR_MS", HOUR_MS)
     monkeypatch.setattr(unfinished.NeverSent, "RUN_MS_MAX", HOUR_MS)
-    monkeypatch.setattr("kafkalab.lab.queries.applications.DISCONNECT_WAIT_S", WAIT_S)
+    monkeypatch.setattr("kafkalab.cluster.queries.applications.DISCONNECT_WAIT_S", WAIT_S)
 
 
 def write(patients, values, producer=None, **settings):

@@ -14,12 +14,12 @@ from kazoo.client import KazooClient
 from kafkalab.client import acls, configs, reassignments, topics
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.standalone.node import single_node_spec
 from kafkalab.engine.common.acl_input import parse_acl
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.standalone.node import single_node_spec
 from tests.support.apache.apache_zookeeper import apache_broker, apache_zookeeper, zk_cli
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for

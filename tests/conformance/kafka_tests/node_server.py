@@ -21,6 +21,12 @@ from pathlib import Path
 from typing import Any, Final
 
 import kafkalab.engine
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.plan.ports import accepts_connections
+from kafkalab.cluster.plan.settings import read_settings
+from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.cluster.standalone.node import single_node_spec
+from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.metadata.image_writer import image_records
@@ -33,12 +39,6 @@ from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeFailed
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.voice import Voice
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.plan.ports import accepts_connections
-from kafkalab.lab.plan.settings import read_settings
-from kafkalab.lab.processes.collector import collect_rarely
-from kafkalab.lab.standalone.node import single_node_spec
-from kafkalab.lab.watchers.event_log import EventLog
 
 TIMEOUT_S: Final = 60.0
 

@@ -28,10 +28,10 @@ from confluent_kafka.admin import AdminClient
 
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.migration import ClusterModes, MigrationKey, MigrationLevel
-from kafkalab.lab.errors import HostError
 from tests.conformance.migration.load import COPY, PARTITIONS, PATIENCE_S, SOURCE, NumberedLoad
 from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import wait_for

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.lab.plan.layout import remembered_plan
+from kafkalab.cluster.plan.layout import remembered_plan
 from tests.conformance.migration.judge import MigrationJudge
 from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import wait_for

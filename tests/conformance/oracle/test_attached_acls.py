@@ -10,8 +10,8 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AclBinding, AclOperation, AclPermissionType, AdminClient, NewTopic, ResourcePatternType, ResourceType
 
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.attached.host import AttachedCluster
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.attached.host import AttachedCluster
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.freshness import hidden_topics

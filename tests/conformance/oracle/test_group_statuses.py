@@ -16,10 +16,10 @@ from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaExcepti
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab.client.connection import ClientConnection
+from kafkalab.cluster.attached.host import AttachedCluster
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.attached.host import AttachedCluster
 from tests.support.apache.apache_kafka import CLUSTER_ID, missing
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.ports import free_port

@@ -14,6 +14,7 @@ from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.wording import answered, asked, line_of, time_spent, tone_of
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.capture.cutting import RECORD_BYTES_MAX
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
@@ -21,7 +22,6 @@ from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.options import ClusterOptions
 from tests.support.clients.wire import METADATA, Wire, fetch, long_poll, produce
 from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for

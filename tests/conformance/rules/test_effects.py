@@ -10,6 +10,7 @@ import pytest
 
 from kafkalab import Errors, HostError, Lab, RuleRejected
 from kafkalab.cli.orders import obey
+from kafkalab.cluster.plan.ports import accepts_connections
 from kafkalab.engine.broker.response_errors import find_errors
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.faults.api_errors import errors_of
@@ -22,7 +23,6 @@ from kafkalab.engine.record.batch import Record, build_batch, iter_records, read
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldEnded, RuleChanged, RuleHit
-from kafkalab.lab.plan.ports import accepts_connections
 from kafkalab.ui.model.diagnoses.error_rules import error_words
 from tests.support.clients.raw_client import RawClient, exchange
 from tests.support.clients.wire import Wire

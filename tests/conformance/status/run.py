@@ -13,11 +13,11 @@ from typing import Final, NamedTuple
 from confluent_kafka import Producer
 
 from kafkalab import Lab
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.snapshot import ClusterSnapshot
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.snapshot import ClusterSnapshot
 from tests.conformance.status.connector import SINK_CONNECTOR, SinkConnector
 from tests.conformance.status.habits import habits_of
 from tests.conformance.status.proxy import proxy_for

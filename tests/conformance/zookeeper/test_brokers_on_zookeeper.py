@@ -14,10 +14,10 @@ from kazoo.client import KazooClient
 
 from kafkalab import Lab
 from kafkalab.analysis.requests.tree import request_tree
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.voice import Voice
-from kafkalab.lab.errors import HostError
 from tests.support.clients.raw_client import RawClient
 from tests.support.clients.steady_load import Load, check
 from tests.support.waiting import WAIT_S, wait_for

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kafkalab.cluster.containers.compose.cluster import read_compose
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.lab.containers.compose.cluster import read_compose
-from kafkalab.lab.errors import HostError
 from tests.support.fuzzing import RUNS, fuzz, memory_cap, mutated_text
 
 SAMPLE = """
@@ -99,7 +99,7 @@ ENDLESS = {
 
 @pytest.mark.parametrize("name", ENDLESS)
 def test_scripts_are_limited(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("kafkalab.lab.containers.compose.shell.WORK_MAX", 100_000)
+    monkeypatch.setattr("kafkalab.cluster.containers.compose.shell.WORK_MAX", 100_000)
     (tmp_path / "compose.yml").write_text(RUNS_SCRIPT, encoding="utf-8")
     (tmp_path / "init.sh").write_text(ENDLESS[name], encoding="utf-8")
     with memory_cap():

@@ -5,8 +5,8 @@ from ipaddress import ip_address
 
 import pytest
 
+from kafkalab.cluster.containers.relay_program import HEALTH_CHECK, End, proxy_header
 from kafkalab.engine.server.relay_header import HEADER_BYTES_MAX, BadHeader, parse_header
-from kafkalab.lab.containers.relay_program import HEALTH_CHECK, End, proxy_header
 from tests.support.fuzzing import RUNS, fuzz, mutated_bytes
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab.analysis.requests.query import InvalidRequestFilter, parse_filter
-from kafkalab.lab.commands.cluster import COMMANDS, parse_order
+from kafkalab.cluster.commands.cluster import COMMANDS, parse_order
 from kafkalab.lessons.errors import LessonError
 from kafkalab.lessons.reader import read_lesson
 from kafkalab.records.decoding import Decoder

@@ -13,7 +13,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Final, Self
 
-from kafkalab.lab.java.runtime import find_java
+from kafkalab.cluster.java.runtime import find_java
 from tests.support.ports import free_port
 
 FOLLOWED_VERSION: Final = "4.4.0"

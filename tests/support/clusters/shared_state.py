@@ -13,6 +13,9 @@ from typing import Any, Final
 
 import pytest
 
+from kafkalab.cluster.baseline import Baseline, restore
+from kafkalab.cluster.nodes.node_supervisor import RunState
+from kafkalab.cluster.reset import ClusterReset
 from kafkalab.engine.protocol.metadata_records import (
     CONFIG_BROKER,
     AccessControlEntryRecord,
@@ -22,9 +25,6 @@ from kafkalab.engine.protocol.metadata_records import (
 )
 from kafkalab.engine.telemetry.levels import ClockKey, GroupKey, LinksKey, RulesKey, TransactionKey
 from kafkalab.host.cluster import LocalCluster
-from kafkalab.lab.baseline import Baseline, restore
-from kafkalab.lab.nodes.node_supervisor import RunState
-from kafkalab.lab.reset import ClusterReset
 from tests.support.leaks import has_passed
 from tests.support.suites import may_use_clusters
 from tests.support.waiting import LOOK_S

@@ -6,10 +6,10 @@ import threading
 from functools import partial
 from typing import Any
 
+from kafkalab.cluster.errors import PortInUse
+from kafkalab.cluster.processes.frames import RemoteCall
+from kafkalab.cluster.processes.parent_link import parent_link
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.lab.errors import PortInUse
-from kafkalab.lab.processes.frames import RemoteCall
-from kafkalab.lab.processes.parent_link import parent_link
 
 
 def give_back(value: Any) -> Any:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.lab.java import jars
+from kafkalab.cluster.java import jars
 
 # The `play` setting selects the program's behavior. In worker mode, the program returns a healthy status for every request.
 _PROGRAM = """

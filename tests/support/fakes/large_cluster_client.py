@@ -9,11 +9,11 @@ from typing import Any, NamedTuple
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ConnectionFailed
 from kafkalab.client.metadata import BrokerMetadata, ClusterMetadata, PartitionMetadata, TopicMetadata
+from kafkalab.cluster.attached.poller import Clocks, Poller
+from kafkalab.cluster.attached.rounds import Round
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.attached.poller import Clocks, Poller
-from kafkalab.lab.attached.rounds import Round
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.changes import ChangeSet

@@ -1,8 +1,8 @@
 """Logs the events emitted by the component under test, in the same way as the cluster host."""
 
+from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.voice import Voice
-from kafkalab.lab.watchers.event_log import EventLog
 from tests.support.fakes.recording_sink import RecordingSink
 
 

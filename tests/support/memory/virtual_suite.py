@@ -14,6 +14,9 @@ from typing import NamedTuple
 from unittest.mock import patch
 
 from kafkalab.analysis.why.history import EventHistory
+from kafkalab.cluster.nodes.node_supervisor import _NodeSink
+from kafkalab.cluster.watchers.findings import FindingsWatch
+from kafkalab.cluster.watchers.ledger import LedgerWatch
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.disk.faulty_storage import FaultyStorage
@@ -22,9 +25,6 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import running_clock
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
-from kafkalab.lab.nodes.node_supervisor import _NodeSink
-from kafkalab.lab.watchers.findings import FindingsWatch
-from kafkalab.lab.watchers.ledger import LedgerWatch
 from kafkalab.simulator.checks.history import History
 from kafkalab.simulator.clients.member import SimMember
 from kafkalab.simulator.clients.producer import SimProducer

@@ -15,9 +15,9 @@ from typing import Final, Literal
 
 import psutil
 
+from kafkalab.cluster.containers.compose.relays import Relay, RelayRequest, relay_source
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.containers.compose.relays import Relay, RelayRequest, relay_source
-from kafkalab.lab.options import ClusterOptions
 from tests.support.waiting import WAIT_S, wait_for
 
 Layout = Literal["engine", "desktop"]

@@ -21,7 +21,7 @@ from PySide6.QtGui import QCursor
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QWidget
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.lessons.catalogue import LessonEntry, find_lesson
 from kafkalab.lessons.view import LessonView, Phase
 from kafkalab.ui.language import current_language

@@ -11,8 +11,8 @@ from shiboken6 import isValid
 
 from kafkalab.app import run
 from kafkalab.app.session import Session
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.project.procfile import ProjectStart
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.project.procfile import ProjectStart
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.clusters.start_page import StartPage

@@ -12,11 +12,11 @@ from types import SimpleNamespace
 import pytest
 from pytestqt.qtbot import QtBot
 
+from kafkalab.cluster.errors import HostError, PortInUse, RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import NodePaused
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
-from kafkalab.lab.errors import HostError, PortInUse, RequestRejected
 from kafkalab.ui.bridge import frame_meter
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, describe_failure

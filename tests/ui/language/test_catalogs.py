@@ -5,8 +5,8 @@ import re
 import pytest
 from generators.translations import Catalogs
 
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.errors import PortInUse
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.errors import PortInUse
 from kafkalab.ui.language import ENGLISH, LANGUAGES, tr_message
 
 

@@ -7,11 +7,11 @@ import pytest
 from PySide6.QtGui import QTextLayout
 from PySide6.QtWidgets import QDialogButtonBox, QLabel
 
+from kafkalab.cluster.commands.cluster import call
+from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.cluster.processes.frames import RemoteError, encode_frame, read_frame
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import edited, joined, translatable
-from kafkalab.lab.commands.cluster import call
-from kafkalab.lab.errors import HostError, RequestRejected
-from kafkalab.lab.processes.frames import RemoteError, encode_frame, read_frame
 from kafkalab.ui import language
 from kafkalab.ui.language import SYSTEM, chosen_language, current_language, tr, tr_message, trn
 from kafkalab.ui.model.core.faults import CLIENTS, party_list

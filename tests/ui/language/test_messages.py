@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.events import NodeKilled, QuorumLeaderElected, TopicCreationFailed
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.simulator.run import RunSettings, run_seed
 from kafkalab.ui.language import tr_message
 from tests.support.thorough import thorough

@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 
 import pytest
 
+from kafkalab.cluster.snapshot import keys_of_node
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey
-from kafkalab.lab.snapshot import keys_of_node
 from kafkalab.simulator.world.node import SimNode
 from kafkalab.simulator.world.world import SimWorld
 from kafkalab.simulator.zookeeper.world import ZooKeeperWorld

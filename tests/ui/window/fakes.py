@@ -1,11 +1,11 @@
 """Fakes of the cluster and of the sample traffic."""
 
 from kafkalab.client.security import ClusterAccess
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.commands.cluster import ForwardedCommands
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.telemetry.ring import Cursor, RequestRing, RingUpdate
-from kafkalab.lab.command import Call
-from kafkalab.lab.commands.cluster import ForwardedCommands
-from kafkalab.lab.errors import HostError
 
 
 class NotingHost(ForwardedCommands):

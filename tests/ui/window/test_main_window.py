@@ -13,9 +13,9 @@ from PySide6.QtWidgets import QApplication, QDockWidget, QLabel, QLineEdit, QMes
 from pytestqt.qtbot import QtBot
 
 from kafkalab import __version__
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.telemetry.levels import SegmentFacts, SegmentsKey, SegmentsLevel
-from kafkalab.lab.command import Call
-from kafkalab.lab.errors import HostError
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog

@@ -27,10 +27,10 @@ from PySide6.QtWidgets import (
 from shiboken6 import isValid
 
 from kafkalab import Lab
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.saved.library import Library
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.saved.library import Library
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.features.clusters.switching import install_switching

@@ -11,12 +11,12 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton, QTableView
 from pytestqt.qtbot import QtBot
 
+from kafkalab.cluster.errors import RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, PartitionKey, PartitionLevel
-from kafkalab.lab.errors import RequestRejected
 from kafkalab.ui.bridge.command_gateway import describe_failure
 from kafkalab.ui.features.map.offers import DISMISS, TOUR
 from kafkalab.ui.itemmodels.roles import LinkRole

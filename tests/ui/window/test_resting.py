@@ -10,8 +10,8 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge import attention
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.record_reader import RecordReader
@@ -32,7 +32,7 @@ import sys
 from pathlib import Path
 from PySide6.QtCore import QTimer
 from kafkalab.app import run
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 
 def watch(session):
     def look():

@@ -74,7 +74,7 @@ def test_the_options_of_a_temporary_cluster_are_read_without_loading_saved_clust
         "import sys, kafkalab.cli.serve\n"
         "from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options\n"
         "read_options('serve', {**NOTHING_GIVEN, 'port': 0})\n"
-        "print('kafkalab.lab.saved' in sys.modules)"
+        "print('kafkalab.cluster.saved' in sys.modules)"
     )
     done = python("-c", code)
     assert done.stdout.strip() == "False", done.stderr

@@ -17,7 +17,7 @@ from typer.testing import CliRunner
 from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.exec import prepare
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S
 from tests.unit.cli.test_env_file import running
@@ -100,7 +100,7 @@ def test_restrictive_topic_defaults_do_not_prevent_the_start(mode: str) -> None:
 
 @pytest.mark.integration
 def test_exec_uses_the_published_port_and_reports_if_it_is_busy(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("kafkalab.lab.processes.log_format.log_to_stderr", lambda _: None)
+    monkeypatch.setattr("kafkalab.cluster.processes.log_format.log_to_stderr", lambda _: None)
     with socket.create_server(("127.0.0.1", 0)) as busy:
         port = busy.getsockname()[1]
         FILE.write_text(f"kafka: {{image: apache/kafka, ports: ['{port}:9092']}}", encoding="utf-8")

@@ -15,14 +15,14 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.lab.containers.compose.cluster import read_compose
-from kafkalab.lab.containers.compose.relays import relay_source
-from kafkalab.lab.containers.docker import volumes
-from kafkalab.lab.containers.docker.docker_cli import Container, DockerError
-from kafkalab.lab.containers.docker.override import override_text
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.relay_ports import relay_request
-from kafkalab.lab.containers.docker.up import named_services
+from kafkalab.cluster.containers.compose.cluster import read_compose
+from kafkalab.cluster.containers.compose.relays import relay_source
+from kafkalab.cluster.containers.docker import volumes
+from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError
+from kafkalab.cluster.containers.docker.override import override_text
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.relay_ports import relay_request
+from kafkalab.cluster.containers.docker.up import named_services
 from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S
 

@@ -14,12 +14,12 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.lab.containers.docker.docker_cli import DockerError, find_relay_host, guess_relay_host
-from kafkalab.lab.containers.docker.override import RELAY_IMAGE
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.sessions import SessionLock
-from kafkalab.lab.containers.docker.tools_image import TOOLS_IMAGE, source_digest
-from kafkalab.lab.containers.docker.up import EXIT_UNREACHABLE
+from kafkalab.cluster.containers.docker.docker_cli import DockerError, find_relay_host, guess_relay_host
+from kafkalab.cluster.containers.docker.override import RELAY_IMAGE
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.sessions import SessionLock
+from kafkalab.cluster.containers.docker.tools_image import TOOLS_IMAGE, source_digest
+from kafkalab.cluster.containers.docker.up import EXIT_UNREACHABLE
 from tests.support.fakes.fake_docker import FakeDocker, container
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -11,13 +11,13 @@ import typer
 from confluent_kafka.admin import AdminClient
 
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
+from kafkalab.cluster.containers.env_file import read_variables
+from kafkalab.cluster.containers.variables import setting_name
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.new_topics import NewTopic, parse_topic
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.containers.env_file import read_variables
-from kafkalab.lab.containers.variables import setting_name
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.new_topics import NewTopic, parse_topic
-from kafkalab.lab.options import ClusterOptions
 from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import WAIT_S
 

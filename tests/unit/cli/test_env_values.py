@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cluster.containers.env_file import read_variables
+from kafkalab.cluster.containers.variables import read_container
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.new_topics import NewTopic, parse_topics
+from kafkalab.cluster.plan.layout import remembered_plan
+from kafkalab.cluster.plan.listeners import plan_listeners
 from kafkalab.engine.common.config import ConfigError, read_properties
-from kafkalab.lab.containers.env_file import read_variables
-from kafkalab.lab.containers.variables import read_container
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.new_topics import NewTopic, parse_topics
-from kafkalab.lab.plan.layout import remembered_plan
-from kafkalab.lab.plan.listeners import plan_listeners
 
 
 def written(folder: Path, text: str) -> Path:

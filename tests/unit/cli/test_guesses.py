@@ -11,10 +11,10 @@ from typer.testing import CliRunner
 
 from kafkalab import __main__
 from kafkalab.cli import commands
+from kafkalab.cluster.queries.serialization import encode
 from kafkalab.control.arguments import InvalidRequest, from_text_command, operation_named, options_as_pairs
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
 from kafkalab.control.guesses import GUESSES, advice_for
-from kafkalab.lab.queries.serialization import encode
 from tests.support.released_commands.parsing import parse_command
 
 LAB = {"name": "shop", "pid": 4711, "started_ms": 0, "cluster_id": "id", "url": "", "token": "", "version": "1"}
@@ -132,7 +132,7 @@ def test_options_without_a_command_open_the_app(line, monkeypatch):
     monkeypatch.setattr("kafkalab.cli.open_app", open_app)
     monkeypatch.setattr("kafkalab.cli.set_up_log", Mock())
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", Mock())
-    monkeypatch.setattr("kafkalab.lab.processes.login_shell.note_app_start", Mock())
+    monkeypatch.setattr("kafkalab.cluster.processes.login_shell.note_app_start", Mock())
     assert run(line).exit_code == 0
     assert open_app.call_args.args[1].port == 9093
 

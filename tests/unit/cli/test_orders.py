@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from kafkalab.cli.orders import obey
+from kafkalab.cluster.commands.cluster import COMMANDS, parse_order
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.commands.cluster import COMMANDS, parse_order
-from kafkalab.lab.options import ClusterOptions
 from tests.support.fakes.fake_nodes import FakeCluster
 
 

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.layout import FILE_NAME, ClusterPlan, plan, with_broker
+from kafkalab.cluster.plan.nodes import NodeOptions
+from kafkalab.cluster.saved.library import folder_for
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, log_directories
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.layout import FILE_NAME, ClusterPlan, plan, with_broker
-from kafkalab.lab.plan.nodes import NodeOptions
-from kafkalab.lab.saved.library import folder_for
 
 pytestmark = pytest.mark.integration
 

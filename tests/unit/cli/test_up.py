@@ -13,8 +13,8 @@ from pathlib import Path
 import psutil
 import pytest
 
-from kafkalab.lab.data_dir.output_files import FOLDER_NAME
-from kafkalab.lab.data_dir.output_search import search_output
+from kafkalab.cluster.data_dir.output_files import FOLDER_NAME
+from kafkalab.cluster.data_dir.output_search import search_output
 from kafkalab.runner.stop_request import request_stop
 from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for

@@ -10,10 +10,10 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, Throttled
 from kafkalab.client.throttles import Throttles
 from kafkalab.client.topics import create_topic
+from kafkalab.cluster.admin import AdminClient
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.admin import AdminClient
-from kafkalab.lab.errors import HostError
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Sending
 from tests.support.clients.request_fields import own_fields

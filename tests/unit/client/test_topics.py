@@ -5,11 +5,11 @@ import pytest
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.cluster.attached.gauges import Gauges
+from kafkalab.cluster.attached.survey import BrokerSurvey
+from kafkalab.cluster.attached.topics import TopicReadings
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey
-from kafkalab.lab.attached.gauges import Gauges
-from kafkalab.lab.attached.survey import BrokerSurvey
-from kafkalab.lab.attached.topics import TopicReadings
 from tests.support.fakes.fake_broker import FakeBroker
 from tests.support.waiting import wait_for
 

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 import pytest
 
+from kafkalab.cluster.java import rest
+from kafkalab.cluster.java.rest import WorkerAbsent, WorkerError, parse_url
 from kafkalab.connect.rest import WorkerApi, is_on_this_machine
-from kafkalab.lab.java import rest
-from kafkalab.lab.java.rest import WorkerAbsent, WorkerError, parse_url
 from tests.support.fakes.connect_worker import FakeWorker
 
 pytestmark = pytest.mark.integration

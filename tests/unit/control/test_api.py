@@ -13,15 +13,15 @@ from confluent_kafka import Consumer, Producer
 
 from kafkalab import HostError, Lab
 from kafkalab.analysis.recording.file import open_recording
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.new_topics import NewTopic
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.control.client import ControlClient
 from kafkalab.control.discovery import running_labs
 from kafkalab.control.operations import OPERATIONS
 from kafkalab.host.cluster import ClusterHost
 from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.new_topics import NewTopic
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.testing.defaults import TEST_SETTINGS
 from kafkalab.web import listener
 from kafkalab.web.guards import BODY_BYTES_MAX

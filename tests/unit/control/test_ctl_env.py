@@ -14,8 +14,8 @@ from typer.testing import CliRunner
 from kafkalab import Lab
 from kafkalab.cli import commands, control
 from kafkalab.cli.control import ENV_FAILED
+from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.control.discovery import DIRECTORY_VARIABLE
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.testing.environment import variables_of
 from tests.support.waiting import WAIT_S
 

@@ -10,8 +10,8 @@ from typer.testing import CliRunner
 from kafkalab import FilterWarning, HostError, Lab
 from kafkalab.cli import commands
 from kafkalab.client.errors import ConnectionFailed
+from kafkalab.cluster.errors import InvalidArgument
 from kafkalab.control.app import NOTICE_BYTES_MAX
-from kafkalab.lab.errors import InvalidArgument
 from kafkalab.records import finding
 from tests.support.http_calls import call
 

@@ -9,9 +9,9 @@ from typer.testing import CliRunner
 
 from kafkalab import Lab
 from kafkalab.cli import commands
+from kafkalab.cluster.queries import findings
+from kafkalab.cluster.watchers.findings import FindingsWatch
 from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
-from kafkalab.lab.queries import findings
-from kafkalab.lab.watchers.findings import FindingsWatch
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.clients.consuming import take
 from tests.support.clients.patients import Patients

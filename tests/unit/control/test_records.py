@@ -16,10 +16,10 @@ from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab, RequestRejected
 from kafkalab.cli import commands
+from kafkalab.cluster.queries.applications import ApplicationQueries
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.lab.queries.applications import ApplicationQueries
 from kafkalab.records import exchange
 from kafkalab.records.finding import MatchReader
 from kafkalab.records.formats import RegistryAddress

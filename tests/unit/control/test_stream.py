@@ -16,6 +16,10 @@ from kafkalab import Lab
 from kafkalab.analysis.recording.frames import decode_frames
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
+from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.cluster.host_facts import HostFacts
+from kafkalab.cluster.runs.book import RunBook
+from kafkalab.cluster.runs.reports import RunReport
 from kafkalab.control.client import ControlClient, ControlError
 from kafkalab.control.discovery import lab_at
 from kafkalab.control.mirror import LabMirror
@@ -25,10 +29,6 @@ from kafkalab.engine.telemetry.events import NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RulesKey
 from kafkalab.engine.telemetry.runs import OutputLine, Run
-from kafkalab.lab.errors import HostError, RequestRejected
-from kafkalab.lab.host_facts import HostFacts
-from kafkalab.lab.runs.book import RunBook
-from kafkalab.lab.runs.reports import RunReport
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.integration

@@ -13,8 +13,8 @@ from kafkalab import Errors, HostError, Lab, RequestRejected
 from kafkalab.cli import commands
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError, ConnectionFailed, Unreachable
+from kafkalab.cluster.errors import InvalidArgument, TaskFailed
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.lab.errors import InvalidArgument, TaskFailed
 from kafkalab.records import finding, seeding
 from kafkalab.records.formats import RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry

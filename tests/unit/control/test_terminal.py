@@ -14,10 +14,10 @@ from kafkalab import Lab
 from kafkalab.analysis.ledger.statement import GroupLedger, LedgerCount, TopicLedger
 from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
+from kafkalab.cluster.queries.serialization import encode
 from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, running_labs
 from kafkalab.control.text import result_text
 from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads
-from kafkalab.lab.queries.serialization import encode
 from kafkalab.testing.environment import variables_of
 from kafkalab.testing.report import application_lines
 

@@ -12,14 +12,14 @@ from pathlib import Path
 import psutil
 import pytest
 
+from kafkalab.cluster.errors import DataDirInUse, HostError, PortInUse, RequestRejected
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.levels import ClockKey, LinksKey, ReplicaKey, SegmentsKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 from kafkalab.host.remote_host import RemoteClusterHost, start_host_process
-from kafkalab.lab.errors import DataDirInUse, HostError, PortInUse, RequestRejected
-from kafkalab.lab.options import ClusterOptions
 
 pytestmark = pytest.mark.integration
 
@@ -243,7 +243,7 @@ def test_a_remote_host_can_run_nodes_in_separate_processes(tmp_path: Path) -> No
 def test_parent_exit_causes_a_graceful_shutdown(tmp_path: Path) -> None:
     code = (
         "import os, sys; from pathlib import Path\n"
-        "from kafkalab.lab.options import ClusterOptions\n"
+        "from kafkalab.cluster.options import ClusterOptions\n"
         "from kafkalab.host.remote_host import RemoteClusterHost\n"
         "host = RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, data_dir=Path(sys.argv[1]))); host.start()\n"
         "print(host.pid, flush=True); os._exit(0)"

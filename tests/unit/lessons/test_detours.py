@@ -4,8 +4,8 @@ import queue
 
 import pytest
 
-from kafkalab.lab.commands.cluster import COMMANDS
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.commands.cluster import COMMANDS
+from kafkalab.cluster.errors import HostError
 from kafkalab.lessons.play import OVERDUE_S
 from kafkalab.lessons.reader import read_lesson
 from kafkalab.lessons.remarks import OVERDUE
@@ -148,6 +148,6 @@ def test_a_command_that_times_out_gives_its_reason(begin, monkeypatch):
         raise HostError(reason)
 
     play = begin(KILL)
-    monkeypatch.setattr("kafkalab.lab.command.Call.execute", time_out)
+    monkeypatch.setattr("kafkalab.cluster.command.Call.execute", time_out)
     play.do_it()
     assert reason in play.view.remark

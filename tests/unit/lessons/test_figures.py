@@ -5,7 +5,7 @@ from unittest.mock import Mock
 import pytest
 
 from kafkalab import Lab
-from kafkalab.lab.commands.cluster import COMMANDS
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.lessons.catalogue import figure
 from tests.support.timeouts import expire_session
 from tests.support.waiting import wait_for

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import pytest
 
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.telemetry.events import LogTruncated
-from kafkalab.lab.errors import HostError
 from kafkalab.lessons import check, facts
 from kafkalab.lessons import play as playing
 from kafkalab.lessons.conditions import read_condition

@@ -7,8 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.faults.classics import classic_rule
-from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
 from kafkalab.lessons.errors import LessonError
 from kafkalab.lessons.outline import LABELS

@@ -5,7 +5,7 @@ from contextlib import closing
 
 import pytest
 
-from kafkalab.lab.commands.cluster import COMMANDS
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.lessons.play import OVERDUE_S, LessonPlay
 from kafkalab.lessons.reader import read_lesson
 from kafkalab.lessons.stage import own_stage

@@ -13,8 +13,8 @@ from kafkalab import HostError, Lab
 from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.lab_registry import registry_of
+from kafkalab.cluster.saved.folders import delete_cluster
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
-from kafkalab.lab.saved.folders import delete_cluster
 from kafkalab.records.seeding import seed
 from kafkalab.testing.environment import parse_variables, variables_of
 from kafkalab.web.guards import Guard

@@ -6,10 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
-from kafkalab.lab.data_dir.output_files import (
+from kafkalab.cluster.data_dir.output_files import (
     PROGRAMS_MAX,
     SERIES_BYTES_MAX,
     SavedRow,
@@ -19,8 +16,11 @@ from kafkalab.lab.data_dir.output_files import (
     output_files,
     path_of,
 )
-from kafkalab.lab.data_dir.output_search import SHOWN_MAX, search_output
-from kafkalab.lab.runs.reports import ReportedException
+from kafkalab.cluster.data_dir.output_search import SHOWN_MAX, search_output
+from kafkalab.cluster.runs.reports import ReportedException
+from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.archive import OutputArchive
 
 SAMPLE = Path(__file__).with_name("output-format-1")

@@ -6,7 +6,7 @@ from contextlib import closing, suppress
 import psutil
 import pytest
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.testing.audit.instances import Instances
 from kafkalab.testing.command_cluster import CommandCluster

@@ -9,9 +9,9 @@ from contextlib import ExitStack, closing, suppress
 import psutil
 import pytest
 
+from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.control.client import ControlClient
-from kafkalab.lab.processes.cleanup import Cleanup
-from kafkalab.lab.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.runner.remote import RemoteCluster
 from kafkalab.runner.routes import MERGED
 from kafkalab.runner.runner import Runner, RunOptions

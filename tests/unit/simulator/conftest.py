@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from kafkalab.lab.loggers import silent_cluster
+from kafkalab.cluster.loggers import silent_cluster
 
 
 @pytest.fixture

@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.telemetry.events import BrokerFenced, LinkCut, NodeKilled, PartitionChanged
 from kafkalab.engine.telemetry.levels import ConnectionKey, NodeKey, ReplicaKey
 from kafkalab.engine.telemetry.rules import Rule
-from kafkalab.lab.commands.cluster import COMMANDS
 from kafkalab.simulator.checks.history import History, Outcome, check_history
 from kafkalab.simulator.checks.invariants import Invariants
 from kafkalab.simulator.clients import SimConsumer, SimProducer

@@ -10,7 +10,7 @@ import pytest
 from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
-from kafkalab.lab.plan.ports import port_range
+from kafkalab.cluster.plan.ports import port_range
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.clusters.shared_state import ClusterChanges
 from tests.support.leaks import Leaks

@@ -14,6 +14,9 @@ from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.cli import commands
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
+from kafkalab.cluster.data_dir.output_files import keep_output, output_files
+from kafkalab.cluster.processes.log_format import LineFormatter
+from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.connect.masking import PasswordMasker
 from kafkalab.control.guesses import advice_for, advice_for_option, command_line
 from kafkalab.control.text import result_text
@@ -27,9 +30,6 @@ from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.exercises import reports as exercise_reports
 from kafkalab.exercises.exercise import BUILT_IN
 from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
-from kafkalab.lab.data_dir.output_files import keep_output, output_files
-from kafkalab.lab.processes.log_format import LineFormatter
-from kafkalab.lab.watchers.event_log import EventLog
 from kafkalab.runner.archive import OutputArchive
 from kafkalab.testing.audit import reports as audit_reports
 from kafkalab.testing.report import application_lines

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cluster.plan.ports import accepts_connections
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE
-from kafkalab.lab.plan.ports import accepts_connections
 from kafkalab.tools.run_class import CLASSES
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration, running_nodes
 from kafkalab.tools.table import TOOLS

@@ -8,12 +8,12 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.cli.given_settings import with_settings
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.settings import node_settings
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, validate_topic_configs
 from kafkalab.engine.common.config.describe import topic_config_view
 from kafkalab.engine.common.config.dynamic import validate_dynamic_configs
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.settings import node_settings
 from tests.support.clients.our_tools import Said, run_tool
 from tests.support.waiting import wait_for
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cluster.standalone.zookeeper import single_zookeeper_spec
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.standalone.zookeeper import single_zookeeper_spec
 from kafkalab.tools.servers.registry import REGISTRY_VARIABLE, Registration
 from kafkalab.tools.table import tool_of_program
 from tests.support.clients.our_tools import json_lines, run_tool

@@ -10,10 +10,10 @@ import pytest
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.groups import Committed, commit_offsets, committed_offsets
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.workload import app_demo
 from kafkalab.workload.app_demo import AppDemo
 from kafkalab.workload.orders import ClientCommands

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cluster.data_dir.traffic_state import TrafficStore, read_traffic_state
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.host.cluster import ClusterHost
-from kafkalab.lab.data_dir.traffic_state import TrafficStore, read_traffic_state
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.workload.app_demo import TOPIC_CONFIG, AppDemo
 from kafkalab.workload.traffic import TOPIC
 from tests.support.kills import kills

@@ -10,8 +10,8 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import LATEST, list_offsets, partitions_of
 from kafkalab.client.security import ClusterAccess
-from kafkalab.lab.command import Call
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.command import Call
+from kafkalab.cluster.errors import HostError
 from kafkalab.workload.orders import CLIENT_ORDERS, ClientCommands, validate_client_command
 from kafkalab.workload.programs.program import ProgramState
 from kafkalab.workload.programs.roster import ProgramRoster

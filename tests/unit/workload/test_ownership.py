@@ -13,8 +13,8 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.groups import Committed, committed_offsets
 from kafkalab.client.offsets import log_ranges
+from kafkalab.cluster.data_dir.traffic_state import TrafficStore, read_traffic_state
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.lab.data_dir.traffic_state import TrafficStore, read_traffic_state
 from kafkalab.workload.ownership import TopicIds, claim_group
 from kafkalab.workload.programs.presets import PRESETS, SAMPLE_CONSUMERS, SAMPLE_PRODUCER
 from kafkalab.workload.traffic import CLIENT_IDS, Workload

@@ -2,8 +2,8 @@
 
 from pathlib import PureWindowsPath
 
+from kafkalab.cluster.processes.shell import shell_line_of
 from kafkalab.engine.telemetry.runs import Run
-from kafkalab.lab.processes.shell import shell_line_of
 
 
 def command_words(run: Run) -> str:

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Final, cast
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from kafkalab.lab.project.procfile import RELEASE
+from kafkalab.cluster.project.procfile import RELEASE
 from kafkalab.ui.features.clients.group_switch import GroupSwitch
 from kafkalab.ui.features.clients.heading import application_heading, oldest_waiting
 from kafkalab.ui.features.clients.roster import Roster

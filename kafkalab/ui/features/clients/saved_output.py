@@ -8,7 +8,7 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QTextCursor
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QTextEdit, QWidget
 
 from kafkalab.analysis.run_states import exit_mark
-from kafkalab.lab.data_dir.output_search import FoundRow, Place, SavedOutput, search_output
+from kafkalab.cluster.data_dir.output_search import FoundRow, Place, SavedOutput, search_output
 from kafkalab.ui.bridge.settings import KEEP_OUTPUT
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.listings.output import gap_words

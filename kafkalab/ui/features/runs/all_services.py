@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QObject
 
-from kafkalab.lab.project.procfile import RELEASE, ProjectStart
+from kafkalab.cluster.project.procfile import RELEASE, ProjectStart
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.features.runs.controls import Controls
 from kafkalab.ui.language import tr

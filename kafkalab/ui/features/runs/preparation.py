@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from kafkalab.lab.project.default_ports import DefaultPorts
-from kafkalab.lab.project.procfile import Procfile, read_procfile
+from kafkalab.cluster.project.default_ports import DefaultPorts
+from kafkalab.cluster.project.procfile import Procfile, read_procfile
 from kafkalab.ui.bridge.launcher import SavedRun
 
 
@@ -21,8 +21,8 @@ def prepare(saved: SavedRun, procfile: Procfile | None, ports: DefaultPorts) -> 
 
     :raises ProcfileError: if the Procfile or its ``.env`` has become invalid, or the service was deleted from it.
     """
-    from kafkalab.lab.processes.virtual_environment import in_project
-    from kafkalab.lab.project.environment import environment_notices, service_environment
+    from kafkalab.cluster.processes.virtual_environment import in_project
+    from kafkalab.cluster.project.environment import environment_notices, service_environment
     from kafkalab.ui.bridge.user_environment import user_environment
 
     if saved.is_log:

@@ -8,7 +8,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QMessageBox
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.lab.project.procfile import FILE_NAME, ProcfileError, ProjectStart, read_procfile
+from kafkalab.cluster.project.procfile import FILE_NAME, ProcfileError, ProjectStart, read_procfile
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.bridge.saved_clusters import Switch
 from kafkalab.ui.language import tr, tr_message
@@ -53,7 +53,7 @@ def add_procfile_actions(context: WindowContext) -> None:
 
 def open_project(context: WindowContext, directory: Path) -> None:
     """Open a project's cluster without starting any of its services."""
-    from kafkalab.lab.project.environment import cluster_port
+    from kafkalab.cluster.project.environment import cluster_port
 
     switcher = context.services.clusters
     assert switcher is not None, "the action is offered"
@@ -84,7 +84,7 @@ def save_procfile(context: WindowContext, directory: Path) -> None:
 
 
 def _write(context: WindowContext, path: Path) -> None:
-    from kafkalab.lab.project.writing import procfile_of
+    from kafkalab.cluster.project.writing import procfile_of
 
     labels = {name: application.label for name, application in context.cluster.applications.items()}
     written = procfile_of(_commands(context), labels, path.parent)

@@ -4,7 +4,7 @@ from functools import partial
 
 from PySide6.QtCore import QEvent, QObject
 
-from kafkalab.lab.project.procfile import Procfile, read_procfile
+from kafkalab.cluster.project.procfile import Procfile, read_procfile
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.shell.context import WindowContext

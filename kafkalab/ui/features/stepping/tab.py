@@ -6,8 +6,8 @@ from PySide6.QtCore import QAbstractItemModel, QEvent, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QLineEdit, QPushButton, QWidget
 
+from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.engine.telemetry.stepping import SteppingLevel, Steps
-from kafkalab.lab.errors import HostError, InvalidArgument
 from kafkalab.ui.features.stepping.controls import NEXT, START, STOP, THROUGH, StepControls
 from kafkalab.ui.features.stepping.record_card import RecordCard
 from kafkalab.ui.features.stepping.rows import StepRow, rows_of, step_columns
@@ -25,7 +25,7 @@ from kafkalab.ui.widgets.cards import GAP, card, splitter
 from kafkalab.ui.widgets.row_table import RowTable
 
 if TYPE_CHECKING:
-    from kafkalab.lab.interface import ClusterInterface
+    from kafkalab.cluster.interface import ClusterInterface
 
 NEXT_KEY: Final = Qt.Key.Key_F10
 """Debuggers step with this key. It opens the menu bar unless the focus is in this tab."""

@@ -4,9 +4,9 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.cluster.commands.fresh_start import connector_topics, topics_to_empty, tracks_offsets
+from kafkalab.cluster.kept_topics import KeptTopics, find_kept_topics
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
-from kafkalab.lab.commands.fresh_start import connector_topics, topics_to_empty, tracks_offsets
-from kafkalab.lab.kept_topics import KeptTopics, find_kept_topics
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel

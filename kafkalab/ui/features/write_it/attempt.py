@@ -6,13 +6,13 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
+from kafkalab.cluster.processes.virtual_environment import in_project
+from kafkalab.cluster.runs.sources import Sources
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.folders import create_folder
 from kafkalab.exercises.process import check_in_process
 from kafkalab.exercises.results import CaseResult, CheckResult
 from kafkalab.exercises.runtimes import jars_to_download
-from kafkalab.lab.processes.virtual_environment import in_project
-from kafkalab.lab.runs.sources import Sources
 from kafkalab.lessons.errors import LessonError
 from kafkalab.ui.bridge.command_text import split_command
 from kafkalab.ui.bridge.course import LessonCourse

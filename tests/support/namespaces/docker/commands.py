@@ -15,7 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-from kafkalab.lab.containers.docker.tools_image import source_digest
+from kafkalab.cluster.containers.docker.tools_image import source_digest
 from tests.support.namespaces.docker.containers import Engine, ServiceContainer
 from tests.support.namespaces.network import ENGINE_HOST
 

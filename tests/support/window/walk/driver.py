@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab.app.program import run
 from kafkalab.app.session import Session
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.core.states import HealthLevel
 from tests.support.window.layouts import unstable_layouts

@@ -7,7 +7,7 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-from kafkalab.lab.processes.child_process import python_environment
+from kafkalab.cluster.processes.child_process import python_environment
 
 SCALES = ("1", "1.25", "0.8", "1.5", "1.1", "2", "1.75")
 LANGUAGES = ("en", "en", "ko")

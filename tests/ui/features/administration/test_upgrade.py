@@ -11,7 +11,7 @@ from kafkalab.ui.shell.parts.stage import CLUSTER
 from tests.support.archives import unpack_cluster
 from tests.support.window.live_window import open_window
 from tests.ui.features.administration.test_typed_questions import question
-from tests.unit.lab.test_folder_formats import FOLDERS, SETTINGS
+from tests.unit.cluster.test_folder_formats import FOLDERS, SETTINGS
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.expects_warnings]
 

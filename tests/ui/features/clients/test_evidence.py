@@ -8,12 +8,12 @@ import pytest
 from kafkalab.analysis.proof import ALREADY_COMMITTED
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.cluster.processes.shell import shell_command
 from kafkalab.engine.telemetry.applications import ApplicationKey, InstanceSummary, PartitionReads, TopicReads
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition, StackSample
 from kafkalab.engine.telemetry.findings import FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.levels import FindingsKey
 from kafkalab.engine.telemetry.runs import KILL_NOTICES, OutputLine, RunStateChanged
-from kafkalab.lab.processes.shell import shell_command
 from kafkalab.records.reading.shown import Content
 from kafkalab.ui.features.clients.commands import command_words
 from kafkalab.ui.features.clients.evidence import Line, clues_of, code_lines, record_title, value_lines

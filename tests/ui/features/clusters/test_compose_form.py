@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QFileDialog
 from pytestqt.qtbot import QtBot
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.saved_clusters import OtherServices
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
 from kafkalab.ui.features.clusters.compose_form import ComposeForm

@@ -11,11 +11,11 @@ from typer.testing import CliRunner
 
 from kafkalab.app.last_cluster import LastCluster, find_last_cluster, note_last_cluster
 from kafkalab.cli import commands
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.plan.layout import FILE_NAME
+from kafkalab.cluster.saved.entry import SavedCluster
+from kafkalab.cluster.saved.library import Library
 from kafkalab.engine.log.disk.dir_lock import DirLock
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.plan.layout import FILE_NAME
-from kafkalab.lab.saved.entry import SavedCluster
-from kafkalab.lab.saved.library import Library
 from kafkalab.ui.bridge.one_window import WindowSocket
 from kafkalab.ui.bridge.settings import WindowSettings
 

@@ -9,7 +9,7 @@ from confluent_kafka import Consumer, Producer
 from PySide6.QtWidgets import QMessageBox
 from pytestqt.qtbot import QtBot
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.programs import Programs, ProgramSpec, ProgramState
 from kafkalab.ui.bridge.saved_clusters import Switch
 from tests.support.window.whole_program import WAIT_S, Steps, User, use_program

@@ -13,8 +13,8 @@ from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_attachment
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import AuthenticationFailed
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.security.failures import Reason
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog

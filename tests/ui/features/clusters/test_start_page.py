@@ -8,8 +8,8 @@ import pytest
 from pytestqt.qtbot import QtBot
 from shiboken6 import isValid
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.log.disk.dir_lock import DirLock
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm, DeleteForm, DuplicateForm, NewClusterForm, RenameForm
 from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from kafkalab import Lab
-from kafkalab.lab.saved.library import Library
+from kafkalab.cluster.saved.library import Library
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.features.copying.dialog import LAST_RECORDS, RECORDS_SINCE, CopyDialog
 from kafkalab.ui.model.core.links import Link

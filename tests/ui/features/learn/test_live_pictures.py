@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.features.map.tour import Tour, TourStop
 from kafkalab.ui.theme.translator import apply_language

@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.flow.caption import CaptionKind
 from kafkalab.ui.features.map.tour import Tour, TourStop

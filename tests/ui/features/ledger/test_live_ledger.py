@@ -6,7 +6,7 @@ import pytest
 from confluent_kafka import Producer
 
 from kafkalab import Lab
-from kafkalab.lab.errors import HostError
+from kafkalab.cluster.errors import HostError
 from kafkalab.ui.features.why.panel import WhyPanel
 from kafkalab.ui.model.core.links import TRACE, Link
 from kafkalab.ui.model.core.states import Tone

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.features.puzzles.feature import PUZZLE
 from tests.support.window.whole_program import use_program
 

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QApplication, QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
+from kafkalab.cluster.commands.rules import RuleCommands
 from kafkalab.engine.telemetry.rules import HeldField, HeldRequest, Rule
-from kafkalab.lab.commands.rules import RuleCommands
 from kafkalab.ui.features.faults.rules.adding import FAULTS
 from kafkalab.ui.features.faults.rules.cards import RuleBanners
 from kafkalab.ui.features.faults.rules.client_titles import client_title

@@ -13,10 +13,10 @@ from PySide6.QtCore import QEvent, QItemSelectionModel, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from kafkalab.lab.data_dir.output_files import folder_in
-from kafkalab.lab.data_dir.project_file import FILE_NAME
-from kafkalab.lab.options import ClusterOptions
-from kafkalab.lab.project.procfile import ProcfileError, ProjectStart, read_procfile
+from kafkalab.cluster.data_dir.output_files import folder_in
+from kafkalab.cluster.data_dir.project_file import FILE_NAME
+from kafkalab.cluster.options import ClusterOptions
+from kafkalab.cluster.project.procfile import ProcfileError, ProjectStart, read_procfile
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.features.clients.control_panel import ControlPanel
@@ -90,7 +90,7 @@ SERVICES = ("billing", "mailer", "shipping")
 def shop(tmp_path, monkeypatch, qapp):
     monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)
     monkeypatch.setenv("VIRTUAL_ENV", sys.prefix)
-    monkeypatch.setattr("kafkalab.lab.saved.library.DEFAULT_PORT", 0)
+    monkeypatch.setattr("kafkalab.cluster.saved.library.DEFAULT_PORT", 0)
     directory = tmp_path / "shop"
     directory.mkdir()
     (directory / "service.py").write_text(SERVICE, encoding="utf-8")

@@ -13,14 +13,14 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
+from kafkalab.cluster.attached.poller import Poller
+from kafkalab.cluster.attached.streams_groups import streams_facts
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
 from kafkalab.engine.telemetry.drops import NULL_KEY, DroppedRecord, Drops
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts
-from kafkalab.lab.attached.poller import Poller
-from kafkalab.lab.attached.streams_groups import streams_facts
 from kafkalab.ui.features.streams.described_graph import described_graph
 from kafkalab.ui.features.streams.graph import PROCESSORS_MAX, GraphNode, topology_inputs
 from kafkalab.ui.features.streams.node_texts import NodeTexts

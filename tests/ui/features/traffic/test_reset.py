@@ -8,8 +8,8 @@ from confluent_kafka import Producer
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QMessageBox
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.features.flow.controls import Press
 from kafkalab.ui.features.flow.replica_rows import FOLLOW, GRAB_PIN

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.core.links import Link
 from tests.support.window.whole_program import Steps, User, use_program

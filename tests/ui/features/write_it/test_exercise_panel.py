@@ -12,12 +12,12 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QLabel
 
 from kafkalab.app.exercises import ExerciseHost
 from kafkalab.app.lessons import LessonHost
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.java.jars import pinned_jars
 from kafkalab.engine.telemetry.evidence import CodeLocation
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.exercises.exercise import BUILT_IN, find_exercise
 from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.java.jars import pinned_jars
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.lessons.progress import FILE_NAME, LessonProgress
 from kafkalab.lessons.view import Phase
@@ -265,7 +265,7 @@ def test_a_check_shows_its_progress_until_it_is_canceled(qtbot, opened, checker,
 
 def test_jars_are_downloaded_only_with_consent(qtbot, window, opened, checker, monkeypatch):
     fetch = Mock()
-    monkeypatch.setattr("kafkalab.lab.java.download.fetch_jars", fetch)
+    monkeypatch.setattr("kafkalab.cluster.java.download.fetch_jars", fetch)
     monkeypatch.setattr("kafkalab.ui.features.write_it.attempt.jars_to_download", Mock(side_effect=[pinned_jars(JavaKind.WORD_COUNT), []]))
     check(qtbot, opened)
     assert not fetch.called

@@ -3,8 +3,8 @@
 import psutil
 import pytest
 
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.exercises.exercise import find_exercise
-from kafkalab.lab.options import ClusterOptions
 from kafkalab.ui.features.write_it.panel import ExercisePanel
 from kafkalab.ui.features.write_it.replay_page import REPLAY
 from tests.support.processes import has_ended

@@ -8,6 +8,9 @@ from typing import Any, cast
 from kafkalab.analysis.ranking import Rank
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import ClusterMetadata
+from kafkalab.cluster.attached.rounds import Round
+from kafkalab.cluster.attached.statuses import SAMPLE_MS_MIN, StatusKeeper
+from kafkalab.cluster.attached.waiting_records import RecordFinder
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
@@ -15,9 +18,6 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
-from kafkalab.lab.attached.rounds import Round
-from kafkalab.lab.attached.statuses import SAMPLE_MS_MIN, StatusKeeper
-from kafkalab.lab.attached.waiting_records import RecordFinder
 from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment

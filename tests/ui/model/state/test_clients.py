@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
+from kafkalab.cluster.watchers.ledger import LedgerWatch
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace, NodeReport
 from kafkalab.engine.telemetry.view import LevelChanges
-from kafkalab.lab.watchers.ledger import LedgerWatch
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.core.links import Link

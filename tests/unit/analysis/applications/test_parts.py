@@ -5,7 +5,7 @@ import pytest
 from kafkalab.analysis.applications.identities import may_be_several_programs
 from kafkalab.analysis.applications.parts import group_part
 from kafkalab.analysis.applications.state import Verdict
-from kafkalab.lab.queries.application_names import summaries_named
+from kafkalab.cluster.queries.application_names import summaries_named
 from tests.unit.analysis.applications.hidden_clients import HiddenClients
 
 BILLING = "rdkafka [billing]"

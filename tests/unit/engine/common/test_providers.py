@@ -8,9 +8,9 @@ import pytest
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.plan.settings import read_settings
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.providers import fill_variables
-from kafkalab.lab.plan.settings import read_settings
 from tests.support.clients.our_tools import run_tool
 from tests.support.clusters.secured_listeners import HOST, SECRET, jaas
 

@@ -2,10 +2,10 @@
 
 import pytest
 
+from kafkalab.cluster.containers.compose.exec_scripts import exec_advice
 from kafkalab.engine.common.config.secrets import SOUNDS_SECRET
 from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.passwords import MASK, find_passwords
-from kafkalab.lab.containers.compose.exec_scripts import exec_advice
 
 VALUE = "made-up"
 

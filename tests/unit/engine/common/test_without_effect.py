@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 
 import kafkalab.engine
+from kafkalab.cluster.plan.listeners import LISTENER_KEYS
+from kafkalab.cluster.plan.settings import OWNED_KEYS
 from kafkalab.engine.common.config import (
     BROKER_CONFIGS,
     GROUP_CONFIGS,
@@ -23,8 +25,6 @@ from kafkalab.engine.common.config import (
 )
 from kafkalab.engine.common.config.without_effect import FAMILIES_WITHOUT_EFFECT, SETTINGS_WITHOUT_EFFECT, has_effect
 from kafkalab.engine.log.config import LogConfig
-from kafkalab.lab.plan.listeners import LISTENER_KEYS
-from kafkalab.lab.plan.settings import OWNED_KEYS
 
 pytestmark = pytest.mark.integration
 

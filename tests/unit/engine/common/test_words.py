@@ -7,10 +7,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from kafkalab.cluster.commands.cluster import call, parse_order
+from kafkalab.cluster.java.runtime import JavaRuntime
 from kafkalab.engine.common.words import split_words
 from kafkalab.engine.security.jaas import jaas_sections_of
-from kafkalab.lab.commands.cluster import call, parse_order
-from kafkalab.lab.java.runtime import JavaRuntime
 
 
 @pytest.mark.parametrize("path", [r"C:\Users\O'Brien\new", r"\\server\c$\a", r"..\..\a", r"a\b\.m2", "C:\\a\\", "C:\\", r"D:\한글"])

@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+from kafkalab.cluster.commands.cluster import parse_order
+from kafkalab.cluster.commands.rules import RuleCommands
 from kafkalab.engine.faults.classics import CLASSICS, classic_rule, rule_like
 from kafkalab.engine.faults.held_fields import checked_edits, fields_of
 from kafkalab.engine.faults.rule_book import RuleBook
@@ -14,8 +16,6 @@ from kafkalab.engine.faults.rule_checks import InvalidRule, apis_of, checked
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import HeldField, Rule
-from kafkalab.lab.commands.cluster import parse_order
-from kafkalab.lab.commands.rules import RuleCommands
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ from unittest.mock import Mock
 
 import pytest
 
+from kafkalab.cluster.containers.relay_program import HEALTH_CHECK, End, proxy_header
 from kafkalab.engine.common.endpoints import Entrance
 from kafkalab.engine.server.applications.identification import Identification
 from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.server.entrance import HEADER_TIMEOUT_MS, HEALTHY, WAITING_MAX, EntrancePort
 from kafkalab.engine.server.relay_header import SIGNATURE, BadHeader, Header, Origin, parse_header
-from kafkalab.lab.containers.relay_program import HEALTH_CHECK, End, proxy_header
 from tests.support.fakes.manual_clock import ManualClock
 
 BILLING = Origin("172.18.0.5", "billing", "shop-billing-1")

@@ -4,13 +4,13 @@ from typing import Any, get_args, get_type_hints
 
 import pytest
 
+from kafkalab.cluster.snapshot import keys_of_host, keys_of_node
 from kafkalab.engine import telemetry
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Lifetime
 from kafkalab.engine.telemetry.share import InFlightKey
 from kafkalab.engine.telemetry.view import LevelChanges
-from kafkalab.lab.snapshot import keys_of_host, keys_of_node
 
 
 def defined_key_classes() -> set[type]:

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from kafkalab.analysis.requests.history import RequestHistory
+from kafkalab.cluster.nodes.batch_relay import WAITING_BYTES_MAX, BatchRelay
 from kafkalab.engine.capture.packing import CapturedConnection, PackedRow, pack
 from kafkalab.engine.telemetry.ring import IDLE_KIND, CapturedBatch, ClosingCause, Cursor, Delivery, RequestRing, RowChunk, size_of
-from kafkalab.lab.nodes.batch_relay import WAITING_BYTES_MAX, BatchRelay
 
 CAPACITY_BYTES = 300_000
 

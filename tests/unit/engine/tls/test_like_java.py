@@ -17,11 +17,11 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import TlsFailed
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.contexts import client_context, server_context
 from kafkalab.engine.tls.stores import read_key, read_trusted, trust_warnings
-from kafkalab.lab.errors import HostError
 from tests.support.apache.apache_tools import Said
 from tests.support.clients.our_tools import run_tool
 from tests.support.clusters.secured_listeners import one_node

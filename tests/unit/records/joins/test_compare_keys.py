@@ -14,10 +14,10 @@ from syrupy.assertion import SnapshotAssertion
 from kafkalab import Lab
 from kafkalab.analysis.joins.inputs import JoinClues
 from kafkalab.analysis.joins.results import KeyComparison, KeyTiming
+from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.queries.serialization import decode_result, encode
 from kafkalab.engine.telemetry.streams import StreamsFacts, SubtopologyFacts
-from kafkalab.lab.errors import HostError
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.queries.serialization import decode_result, encode
 from kafkalab.records.joins import comparing
 from kafkalab.records.streams.wording import NOT_COMPARED
 from kafkalab.records.tracing.search import TraceSource

@@ -16,11 +16,11 @@ from kafkalab import HostError, Lab, Trace
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
 from kafkalab.client.client import KafkaClient
+from kafkalab.cluster.attached.host import AttachedCluster
+from kafkalab.cluster.interface import QUERIES
+from kafkalab.cluster.queries.serialization import convert_arguments, decode_result, encode
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.attached.host import AttachedCluster
-from kafkalab.lab.interface import QUERIES
-from kafkalab.lab.queries.serialization import convert_arguments, decode_result, encode
 from kafkalab.records.reader_process import Reader
 from kafkalab.records.tracing import live as live_module
 from kafkalab.records.tracing.details import read_detail

@@ -5,8 +5,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from kafkalab.lab.containers.docker.docker_cli import Container
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.docker_cli import Container
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.runner.compose.relay_run import QUIET_S, RelayRun
 
 pytestmark = pytest.mark.integration

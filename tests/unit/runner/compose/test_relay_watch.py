@@ -9,11 +9,11 @@ from unittest.mock import Mock
 
 import pytest
 
-from kafkalab.lab.containers.compose.project import Project, Service
-from kafkalab.lab.containers.compose.relays import Relay
-from kafkalab.lab.containers.docker.docker_cli import Container, engine_ms
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.up import UpPlan
+from kafkalab.cluster.containers.compose.project import Project, Service
+from kafkalab.cluster.containers.compose.relays import Relay
+from kafkalab.cluster.containers.docker.docker_cli import Container, engine_ms
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.up import UpPlan
 from kafkalab.runner.compose.events import Events
 from kafkalab.runner.compose.relay_watch import RelayWatch
 

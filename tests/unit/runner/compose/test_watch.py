@@ -6,12 +6,12 @@ from unittest.mock import Mock
 
 import pytest
 
+from kafkalab.cluster.containers.compose.project import Project
+from kafkalab.cluster.containers.docker.docker_cli import Container
+from kafkalab.cluster.containers.docker.project_options import ProjectOptions
+from kafkalab.cluster.containers.docker.up import UpPlan
+from kafkalab.cluster.runs.book import RunBook
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.lab.containers.compose.project import Project
-from kafkalab.lab.containers.docker.docker_cli import Container
-from kafkalab.lab.containers.docker.project_options import ProjectOptions
-from kafkalab.lab.containers.docker.up import UpPlan
-from kafkalab.lab.runs.book import RunBook
 from kafkalab.runner.compose.watch import CONTAINERS_MAX, ProjectWatch
 from tests.support.waiting import wait_for
 

@@ -15,8 +15,8 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.cli import commands
+from kafkalab.cluster.processes import collector
 from kafkalab.engine.telemetry.findings import Severity
-from kafkalab.lab.processes import collector
 from kafkalab.testing.audit import auditor
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.verdicts import Run, Strike

@@ -10,7 +10,7 @@ from unittest.mock import patch
 
 import pytest
 
-from kafkalab.lab.options import ClusterOptions
+from kafkalab.cluster.options import ClusterOptions
 from kafkalab.records.record import ListedRecord
 from kafkalab.testing.audit import auditor
 from kafkalab.testing.audit.comparison import Expectation, Input, RunRecords, reference_from
