@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.java import JavaProgram
     from kafkalab.engine.telemetry.ledger import LedgerEntry
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
-    from kafkalab.host.api import Lab
+    from kafkalab.lab.api import Lab
     from kafkalab.records.finding import TopicRecord
 
 __all__ = [
@@ -90,7 +90,7 @@ _MODULES = (
     "kafkalab.engine.telemetry.rules",
     "kafkalab.analysis.trace.results",
     "kafkalab.cluster.nodes.rule_control",
-    "kafkalab.host.api",
+    "kafkalab.lab.api",
     "kafkalab.analysis.ledger.statement",
     "kafkalab.records.finding",
 )

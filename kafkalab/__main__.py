@@ -50,7 +50,7 @@ def _dispatch() -> None:
         name = words.pop(0)
         program = f"kafkalab {name}"
     if name is None and words[:1] == ["ctl"]:
-        from kafkalab.control.ctl import plain_call, run_plain
+        from kafkalab.lab.control.ctl import plain_call, run_plain
 
         if (call := plain_call(words[1:])) is not None:
             run_plain(call)

@@ -21,7 +21,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.ui.model.core.attachment import Attachment
 
 if TYPE_CHECKING:

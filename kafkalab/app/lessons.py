@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
 from kafkalab.cluster.processes.child_process import ChildProcess
-from kafkalab.host.remote_host import start_host_process
+from kafkalab.lab.remote_host import start_host_process
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.errors import LessonError
 from kafkalab.ui.language import tr_message

@@ -25,15 +25,15 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan
 from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.cluster.saved.folders import is_of_kafka
-from kafkalab.control.discovery import DIRECTORY_VARIABLE, running_labs, why_incompatible
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, running_labs, why_incompatible
+from kafkalab.lab.workload.remote import APP_DEMO, RemoteWorkload
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher, lab_entry
 from kafkalab.ui.bridge.settings import IDENTIFY_PROCESSES, REMOVE_EXITED_MEMBERS
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.widgets.actions import Action
-from kafkalab.workload.remote import APP_DEMO, RemoteWorkload
 
 if TYPE_CHECKING:
     from kafkalab.app.compose_containers import ComposeContainers

@@ -36,9 +36,9 @@ from kafkalab.cluster.processes.signals import end_signals
 from kafkalab.cluster.saved.entry import SavedCluster
 from kafkalab.cluster.saved.folders import with_stored_layout
 from kafkalab.cluster.saved.library import Library
-from kafkalab.control.discovery import lab_at, why_incompatible
-from kafkalab.control.published import published_lab_at
-from kafkalab.host.remote_host import start_host_process
+from kafkalab.lab.control.discovery import lab_at, why_incompatible
+from kafkalab.lab.control.published import published_lab_at
+from kafkalab.lab.remote_host import start_host_process
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.puzzles.catalogue import find_puzzle
 from kafkalab.ui.bridge.saved_clusters import Switcher, is_lab, lab_entry

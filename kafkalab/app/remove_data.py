@@ -6,7 +6,7 @@ import sys
 from typing import Final
 
 from kafkalab.app.places import library_beside, settings_path
-from kafkalab.control.discovery import remove_unused_directory
+from kafkalab.lab.control.discovery import remove_unused_directory
 
 CONSENT: Final = "--delete-clusters"
 """The command-line argument that confirms the deletion. Nothing is deleted without it."""

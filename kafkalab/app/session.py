@@ -20,6 +20,7 @@ from kafkalab.app.exercises import ExerciseHost
 from kafkalab.app.last_cluster import note_last_cluster
 from kafkalab.app.lessons import LessonHost
 from kafkalab.cluster.errors import HostError
+from kafkalab.lab.workload.status import WorkloadStatus
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader
@@ -36,7 +37,6 @@ from kafkalab.ui.model.state.clients import is_user_connection
 from kafkalab.ui.shell.context import TOPIC_KINDS
 from kafkalab.ui.shell.frame.leaving import ask_to_leave
 from kafkalab.ui.shell.parts.stage import TOPIC, TOPICS
-from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 

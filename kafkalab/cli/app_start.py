@@ -27,7 +27,7 @@ def open_app(
     if (why := no_display(os.environ, headless_command)) is not None:
         return explain(why)
     from kafkalab.cluster.options import ClusterOptions
-    from kafkalab.host.remote_host import start_host_process
+    from kafkalab.lab.remote_host import start_host_process
 
     # Start the process that hosts the cluster now, so that it can load the engine while this process loads the UI.
     process = start_host_process() if isinstance(options, ClusterOptions) else None

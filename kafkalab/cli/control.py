@@ -18,11 +18,11 @@ from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.command_classes import OwnCommand
 from kafkalab.cli.exec import fail
 from kafkalab.cli.help_text import command_help, section
-from kafkalab.control.ctl_tasks import COMMON
 from kafkalab.engine.common.help_layout import entry
+from kafkalab.lab.control.ctl_tasks import COMMON
 
 if TYPE_CHECKING:
-    from kafkalab.control.client import ControlClient
+    from kafkalab.lab.control.client import ControlClient
 
 ENV_FAILED: Final = "kafkalab-ctl-env-failed"
 """What a failed ``ctl env`` writes to a pipe. Shells ignore the exit status in ``export $(…)`` and ``eval "$(…)"``, and ``export`` without
@@ -41,8 +41,8 @@ AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text
 
 def ps(as_json: AsJson = False) -> None:
     """List your running KafkaLab clusters."""
-    from kafkalab.control.ctl import NO_LABS, labs_table
-    from kafkalab.control.discovery import running_labs
+    from kafkalab.lab.control.ctl import NO_LABS, labs_table
+    from kafkalab.lab.control.discovery import running_labs
 
     labs = running_labs()
     if as_json:
@@ -120,7 +120,7 @@ def ctl(
     as_exports: Annotated[bool, typer.Option("--export", help="With env: print export commands for a POSIX shell.")] = False,
 ) -> None:
     """Inspect or change a running KafkaLab cluster."""
-    from kafkalab.control.ctl import reject_guess, reporting_failure, run_words, select_cluster
+    from kafkalab.lab.control.ctl import reject_guess, reporting_failure, run_words, select_cluster
 
     if lab == "env" and not words:
         fail("ctl", "The name after --lab is missing.", EXIT_USAGE)
@@ -149,7 +149,7 @@ def ctl(
 
 def _environment(client: ControlClient, *, as_json: bool, as_exports: bool) -> str:
     from kafkalab.cluster.runs.environment import address_variables
-    from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
+    from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 
     info = client.post("info")
     variables = {"KAFKA_BOOTSTRAP_SERVERS": info["bootstrap_servers"], URL_VARIABLE: client.url, TOKEN_VARIABLE: client.token}
@@ -165,7 +165,7 @@ def _environment(client: ControlClient, *, as_json: bool, as_exports: bool) -> s
 
 
 def _without_options(words: list[str]) -> list[str]:
-    from kafkalab.control.arguments import InvalidRequest, options_as_pairs
+    from kafkalab.lab.control.arguments import InvalidRequest, options_as_pairs
 
     if words[0] == "env":
         fail("ctl", _ENV_HELP.partition("\n")[0], EXIT_USAGE)
@@ -178,9 +178,9 @@ def _without_options(words: list[str]) -> list[str]:
 def _help(words: list[str]) -> str:
     if words[:1] == ["env"]:
         return _ENV_HELP
-    from kafkalab.control import ctl_help
-    from kafkalab.control.arguments import InvalidRequest
-    from kafkalab.control.guesses import advice_for
+    from kafkalab.lab.control import ctl_help
+    from kafkalab.lab.control.arguments import InvalidRequest
+    from kafkalab.lab.control.guesses import advice_for
 
     try:
         return ctl_help.command_help(words[0]) if words else ctl_help.command_list()

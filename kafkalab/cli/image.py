@@ -27,7 +27,7 @@ from kafkalab.cluster.processes.log_format import log_to_stderr
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
 from kafkalab.engine.common.terminal_output import escape_output
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.tools.servers.foreground import log_started
 
 _log = logging.getLogger("kafkalab.cli.image")

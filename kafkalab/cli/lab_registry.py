@@ -6,8 +6,8 @@ import json
 import os
 from typing import Final
 
-from kafkalab.control.client import ControlClient, ControlError
-from kafkalab.control.discovery import lab_at
+from kafkalab.lab.control.client import ControlClient, ControlError
+from kafkalab.lab.control.discovery import lab_at
 from kafkalab.records.formats import RegistryAddress
 
 TIMEOUT_S: Final = 10.0

@@ -11,9 +11,9 @@ from contextlib import closing, suppress
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.control.guesses import command_line
 from kafkalab.engine.common.text_files import input_lines
 from kafkalab.engine.common.texts import one_line
+from kafkalab.lab.control.guesses import command_line
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.equivalents import ORDER_COMMENT
 from kafkalab.lessons.errors import unknown_word

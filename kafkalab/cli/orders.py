@@ -11,7 +11,7 @@ from kafkalab.cluster.commands.cluster import parse_order
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.rule_control import AddedRule
 from kafkalab.engine.common.text_files import input_lines
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 
 
 def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], None]) -> None:

@@ -89,7 +89,7 @@ def run(
 
 
 def _connect(lab: str | None) -> RemoteCluster:
-    from kafkalab.control.ctl import select_cluster
+    from kafkalab.lab.control.ctl import select_cluster
     from kafkalab.runner.remote import RemoteCluster
 
     return RemoteCluster(select_cluster("run", lab, status_if_none=EXIT_NO_CLUSTER))

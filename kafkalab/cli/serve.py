@@ -25,7 +25,7 @@ from kafkalab.cluster.plan.listeners import OWN_TLS_LISTENER
 from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.cluster.processes.session_end import handle_session_end
 from kafkalab.cluster.processes.signals import end_signals, handle_signals
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 
 if TYPE_CHECKING:
     from kafkalab.cluster.containers.docker.up import UpPlan

@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.wording import line_of
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 
 INTERVAL_S: Final = 0.1
 LINES_PER_INTERVAL_MAX: Final = 1_000

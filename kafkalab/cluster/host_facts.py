@@ -10,7 +10,7 @@ from kafkalab.engine.common.endpoints import ListenerReach
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostFacts:
-    """A snapshot of selected :class:`~kafkalab.host.cluster.ClusterHost` properties. Each field has the same name as the corresponding
+    """A snapshot of selected :class:`~kafkalab.lab.cluster.ClusterHost` properties. Each field has the same name as the corresponding
     property.
     """
 

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from typing import Final
 
 SILENT: Final = logging.CRITICAL + 1
-_LOGGERS: Final = ("kafkalab.engine", "kafkalab.analysis", "kafkalab.cluster", "kafkalab.host")
+_LOGGERS: Final = ("kafkalab.engine", "kafkalab.analysis", "kafkalab.cluster", "kafkalab.lab.api", "kafkalab.lab.remote_host")
 
 
 def set_cluster_log_level(level: int) -> None:

@@ -16,7 +16,7 @@ from kafkalab.records.formats.base import RegistryAddress
 from kafkalab.records.formats.registry import parse_address
 
 if TYPE_CHECKING:
-    from kafkalab.host.api import Lab
+    from kafkalab.lab.api import Lab
 
 SOURCE: Final = translatable("Source", "of a copy")
 TARGET: Final = translatable("Target", "of a copy")

@@ -30,7 +30,7 @@ from kafkalab.grading.overload import Overloaded, OverloadWatch
 from kafkalab.grading.program_errors import accidental_exit
 from kafkalab.grading.targets import record_to_spoil
 from kafkalab.grading.trial import IDLE_LIMIT_S, Trial
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.runner import cannot_run
 from kafkalab.testing.audit.feed import Feed

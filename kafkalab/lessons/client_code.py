@@ -9,12 +9,12 @@ from typing import Any, Final, NamedTuple
 
 from kafkalab.client.tool_lines import posix_line
 from kafkalab.cluster.command import Call
+from kafkalab.lab.workload.orders import draft_of
+from kafkalab.lab.workload.programs.settings import SETTINGS
+from kafkalab.lab.workload.programs.spec import ProgramSpec
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.manual_orders import MANUAL_ORDERS
 from kafkalab.records.times import parse_time
-from kafkalab.workload.orders import draft_of
-from kafkalab.workload.programs.settings import SETTINGS
-from kafkalab.workload.programs.spec import ProgramSpec
 
 LISTED_MAX: Final = 5
 """The maximum number of records to list individually in generated code. Above this limit, the code sends the first record repeatedly in a

@@ -16,14 +16,14 @@ from kafkalab.cluster.snapshot import NodeSnapshot
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, LogDirectoryFailed, NodeCrashed, SettingsChanged, TopicDeleted
 from kafkalab.engine.telemetry.levels import ClockKey, LinksKey, RulesKey
+from kafkalab.lab.workload.orders import ClientCommands
+from kafkalab.lab.workload.programs.program import ProgramState
+from kafkalab.lab.workload.programs.spec import ProgramSpec
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.lesson import Lesson, LessonStep
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, is_same_call
 from kafkalab.lessons.readings import Situation
 from kafkalab.lessons.stage import LessonStage
-from kafkalab.workload.orders import ClientCommands
-from kafkalab.workload.programs.program import ProgramState
-from kafkalab.workload.programs.spec import ProgramSpec
 
 _CLIENTS: Final = -1
 _NODE_FAULTS: Final = ("kill", "stop", "pause", "power_loss")

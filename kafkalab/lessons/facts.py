@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     from kafkalab.cluster.snapshot import ClusterSnapshot
     from kafkalab.engine.telemetry.events import Event
     from kafkalab.engine.telemetry.levels import Level, LevelKey
+    from kafkalab.lab.workload.programs.program import ProgramStatus
     from kafkalab.lessons.stage import LessonStage
-    from kafkalab.workload.programs.program import ProgramStatus
 
 CLIENT_ID: Final = "kafkalab-window-lesson"
 KEPT_MAX: Final = 50_000

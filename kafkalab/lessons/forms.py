@@ -6,11 +6,11 @@ from typing import Final
 
 from kafkalab.cluster.arguments import setting_text
 from kafkalab.cluster.command import Call
+from kafkalab.lab.workload.programs.settings import SETTINGS
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.orders import CommandOrder
 from kafkalab.lessons.readings import Phrase, Situation
 from kafkalab.lessons.view import FormField, FormView
-from kafkalab.workload.programs.settings import SETTINGS
 
 _BOOLEANS: Final = ("false", "true")
 

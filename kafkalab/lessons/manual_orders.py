@@ -7,11 +7,11 @@ from kafkalab.cluster.command import command, commands_of
 from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.workload.orders import LOOK_INTERVAL_S, ClientCommands
-from kafkalab.workload.programs.program import ClientProgram
-from kafkalab.workload.programs.report import PartitionReport
-from kafkalab.workload.programs.roster import ProgramRoster
-from kafkalab.workload.programs.spec import ManualStep
+from kafkalab.lab.workload.orders import LOOK_INTERVAL_S, ClientCommands
+from kafkalab.lab.workload.programs.program import ClientProgram
+from kafkalab.lab.workload.programs.report import PartitionReport
+from kafkalab.lab.workload.programs.roster import ProgramRoster
+from kafkalab.lab.workload.programs.spec import ManualStep
 
 STEP_TIMEOUT_S: Final = 30.0
 

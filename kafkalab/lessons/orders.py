@@ -9,6 +9,7 @@ from typing import Final
 from kafkalab.cluster.command import Call, Kind
 from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.common.texts import translatable
+from kafkalab.lab.workload.orders import CLIENT_ORDERS, validate_client_command
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.java_orders import FILE_ORDERS, check_java_order
@@ -17,7 +18,6 @@ from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situatio
 from kafkalab.lessons.schema_orders import SCHEMA_ORDERS
 from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
 from kafkalab.lessons.typography import check_quotes
-from kafkalab.workload.orders import CLIENT_ORDERS, validate_client_command
 
 SECONDS_MAX: Final = 600
 NUMBER_MAX: Final = 1e12

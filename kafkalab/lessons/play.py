@@ -18,6 +18,7 @@ from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.lab.workload.orders import CLIENT_ORDERS, ClientCommands
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.detours import Detour, Detours
 from kafkalab.lessons.equivalents import equivalents
@@ -36,7 +37,6 @@ from kafkalab.lessons.shell_scripts import for_platform
 from kafkalab.lessons.stage import LessonStage
 from kafkalab.lessons.text import plain
 from kafkalab.lessons.view import FormView, LessonView, Phase, StepView
-from kafkalab.workload.orders import CLIENT_ORDERS, ClientCommands
 
 LOOK_INTERVAL_S: Final = 0.15
 WAIT_TIMEOUT_S: Final = 60.0

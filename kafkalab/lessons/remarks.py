@@ -6,8 +6,8 @@ from kafkalab.cluster.command import Call
 from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.lab.workload.orders import CLIENT_ORDERS
 from kafkalab.lessons.schema_orders import SCHEMA_ORDERS
-from kafkalab.workload.orders import CLIENT_ORDERS
 
 NOT_REACHED: Final = translatable("The cluster did not reach the state that this step needs.")
 OVERDUE: Final = translatable("This step should be complete by now. An earlier change may be in the way: restart the step.")

@@ -14,12 +14,12 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
+from kafkalab.lab.workload.programs.roster import ProgramRoster
 from kafkalab.lessons.facts import Facts
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry, registry_at
 from kafkalab.records.writing.drafts import Draft, Typed
 from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Sending
-from kafkalab.workload.programs.roster import ProgramRoster
 
 _USER_AGENT: Final = Declaration("serializer").software_name("avro")
 """The registry reports a built-in client's rejected schema only if the client names an application."""

@@ -5,8 +5,8 @@ from contextlib import closing, contextmanager
 from typing import Final, NamedTuple
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.remote_host import RemoteClusterHost
-from kafkalab.workload.programs.roster import ProgramRoster
+from kafkalab.lab.remote_host import RemoteClusterHost
+from kafkalab.lab.workload.programs.roster import ProgramRoster
 
 READY_TIMEOUT_S: Final = 60.0
 

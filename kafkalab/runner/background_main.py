@@ -13,9 +13,9 @@ from kafkalab.cluster.processes.executables import find_executable
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import parent_link
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, without_terminal
-from kafkalab.control.client import ControlClient
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.server.descriptors import raise_limit
+from kafkalab.lab.control.client import ControlClient
 from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch
 from kafkalab.runner.remote import RemoteCluster

@@ -10,7 +10,7 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.environment import without_terminal
 from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.locale_coercion import without_coerced_locale
 from kafkalab.runner.program import Launch
 from kafkalab.runner.runner import Runner, RunOptions

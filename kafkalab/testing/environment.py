@@ -5,10 +5,10 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from kafkalab.cluster.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES, ClusterEnvironment
-from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
+from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 
 if TYPE_CHECKING:
-    from kafkalab.host.cluster import LocalCluster
+    from kafkalab.lab.cluster import LocalCluster
 
 
 def parse_variables(texts: Iterable[str]) -> dict[str, str]:

@@ -11,7 +11,7 @@ from typing import Final
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.processes.signals import handle_signals
 from kafkalab.engine.telemetry.recorded import CommandExited
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.routes import routes_to_own_streams
 from kafkalab.runner.runner import LEFTOVERS_NOTICE, Runner, RunOptions
 from kafkalab.runner.signals import NOTIFICATIONS, EndRequests, forwarded_signals

@@ -11,7 +11,7 @@ import pytest
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
 from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.switches import switch_value
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 
 NAME_LENGTH_MAX: Final = 60

@@ -9,8 +9,8 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.control.client import ControlClient
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
+from kafkalab.lab.control.client import ControlClient
 
 OPEN_TIMEOUT_S: Final = 120.0
 CLOSE_TIMEOUT_S: Final = 10.0

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 import pytest
 
 if TYPE_CHECKING:
-    from kafkalab.host.api import Lab
+    from kafkalab.lab.api import Lab
     from kafkalab.testing.pool import LabPool
     from kafkalab.testing.reusable_lab import ReusableLab
 
@@ -171,7 +171,7 @@ def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
     used = [(name, lab) for name, lab in (needed | (getattr(item, "funcargs", None) or {})).items() if name in _FIXTURES]
     if not used:
         return []
-    from kafkalab.host.api import Lab
+    from kafkalab.lab.api import Lab
 
     # Check the type, because a project may define its own fixture with the same name.
     return [(name, lab) for name, lab in used if isinstance(lab, Lab)]

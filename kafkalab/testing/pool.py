@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from kafkalab.cluster.new_topics import parse_topic
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from kafkalab.testing.defaults import TEST_SETTINGS
 from kafkalab.testing.reusable_lab import ReusableLab
 

@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.testing.incidents import earlier_exception_lines, incident_of, kill_lines
 
 if TYPE_CHECKING:
-    from kafkalab.host.api import Lab
+    from kafkalab.lab.api import Lab
 
 LINES_MAX: Final = 40
 FINDINGS_MAX: Final = 20

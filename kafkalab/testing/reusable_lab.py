@@ -13,7 +13,7 @@ from kafkalab.cluster.nodes.node_supervisor import RunState
 from kafkalab.cluster.queries.state import READY_TIMEOUT_S
 from kafkalab.cluster.reset import ClusterReset
 from kafkalab.engine.telemetry.ring import Cursor
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from kafkalab.testing.live_window import LiveWindow
 
 _REPLICAS_OF: Final = {GROUP_KEY: "offsets.topic.replication.factor", TRANSACTION_KEY: "transaction.state.log.replication.factor"}

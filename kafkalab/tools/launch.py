@@ -56,7 +56,7 @@ def run(name: str, words: Sequence[str], program: str | None = None) -> int:
 
 def _guess(name: str, words: Sequence[str], call: ToolCall) -> str:
     """Return the command that a line such as ``topics list`` means, or an empty string."""
-    from kafkalab.control.guesses import advice_for
+    from kafkalab.lab.control.guesses import advice_for
 
     # If the action is given as an option too, the extra word is only ignored.
     actions = ("topic", "include") if name.startswith("console-") else _ACTIONS

@@ -24,7 +24,7 @@ from unittest.mock import patch
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
-from kafkalab.control.discovery import DIRECTORY_VARIABLE
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
 from kafkalab.tools.table import tool_of_program
 
 ROOT: Final = Path(__file__).parents[2]

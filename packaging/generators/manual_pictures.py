@@ -37,9 +37,11 @@ from kafkalab.analysis.ranking import Rank
 from kafkalab.cluster.new_topics import NewTopic
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.project.procfile import ProjectStart, read_procfile
-from kafkalab.control.discovery import DIRECTORY_VARIABLE
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.exercises.exercise import find_exercise
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
+from kafkalab.lab.workload import traffic
+from kafkalab.lab.workload.programs.presets import SAMPLE_ANALYTICS
 from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
@@ -59,8 +61,6 @@ from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.shell.services.log import show_log
 from kafkalab.ui.shell.services.requests import REQUESTS
 from kafkalab.ui.shell.services.trace import show_trace
-from kafkalab.workload import traffic
-from kafkalab.workload.programs.presets import SAMPLE_ANALYTICS
 from tests.support.clients.consuming import take as take_messages
 from tests.support.clients.dead_letters import spring_headers
 from tests.support.clients.registry_calls import RegistryCalls, record

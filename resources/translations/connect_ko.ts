@@ -2,14 +2,14 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/connect/masking.py</name>
+    <name>kafkalab/lab/connect/masking.py</name>
     <message>
       <source>No saved password was found for the masked value {mask}. Enter the password again.</source>
       <translation>{mask}이(가) 어느 비밀번호를 뜻하는지 알 수 없습니다. 비밀번호를 다시 입력하세요.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/connect/replay.py</name>
+    <name>kafkalab/lab/connect/replay.py</name>
     <message>
       <source>number of tasks</source>
       <translation>태스크 수</translation>
@@ -50,14 +50,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/connect/rest.py</name>
+    <name>kafkalab/lab/connect/rest.py</name>
     <message>
       <source>{name} has not stopped yet, so its offsets were not reset. Try again.</source>
       <translation>{name}이(가) 아직 중지되지 않아 오프셋을 재설정하지 않았습니다. 다시 시도하세요.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/connect/watcher.py</name>
+    <name>kafkalab/lab/connect/watcher.py</name>
     <message>
       <source>No worker is reachable. See the Workers tab for details.</source>
       <translation>연결할 수 있는 워커가 없습니다. 이유는 워커 탭에 있습니다.</translation>

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/control/client.py</name>
+    <name>kafkalab/lab/control/client.py</name>
     <message>
       <source>The records may have been written.</source>
       <translation>레코드가 기록되었을 수 있습니다.</translation>
@@ -33,14 +33,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/control/contract.py</name>
+    <name>kafkalab/lab/control/contract.py</name>
     <message>
       <source>The cluster {name} runs KafkaLab {theirs} and cannot be controlled from KafkaLab {ours}. Use the same version for both.</source>
       <translation>클러스터 {name}의 버전은 KafkaLab {theirs}이므로 KafkaLab {ours}에서 제어할 수 없습니다. 양쪽에서 같은 버전을 사용하세요.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/control/mirror.py</name>
+    <name>kafkalab/lab/control/mirror.py</name>
     <message>
       <source>The window is closing.</source>
       <translation>창을 닫는 중입니다.</translation>
@@ -67,7 +67,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/control/queries.py</name>
+    <name>kafkalab/lab/control/queries.py</name>
     <message>
       <source>The cluster is not ready after {seconds:g} s. Check its log.</source>
       <translation>{seconds:g}초가 지나도 클러스터가 준비되지 않았습니다. 로그를 확인하세요.</translation>
@@ -78,7 +78,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/control/service.py</name>
+    <name>kafkalab/lab/control/service.py</name>
     <message>
       <source>The control API cannot listen on {host}, port {port}: {error}. Change --control-port or --control-host.</source>
       <translation>제어 API가 {host}의 포트 {port}에서 수신 대기할 수 없습니다: {error}. --control-port 또는 --control-host를 변경하세요.</translation>

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/host/api.py</name>
+    <name>kafkalab/lab/api.py</name>
     <message>
       <source>The record argument must be a file path, such as run.kafkalab, but {path!r} is a directory.</source>
       <translation>record에는 디렉터리 {path!r} 대신 run.kafkalab 같은 파일을 지정하세요.</translation>
@@ -25,7 +25,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/host/cluster.py</name>
+    <name>kafkalab/lab/cluster.py</name>
     <message>
       <source>The schema registry is off. Pass schema_registry=True, or call start_schema_registry().</source>
       <translation>스키마 레지스트리가 꺼져 있습니다. schema_registry=True를 전달하거나 start_schema_registry()를 호출하세요.</translation>
@@ -40,7 +40,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/host/remote_host.py</name>
+    <name>kafkalab/lab/remote_host.py</name>
     <message>
       <source>The cluster was closed.</source>
       <translation>클러스터가 닫혔습니다.</translation>
@@ -55,7 +55,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/host/step_through.py</name>
+    <name>kafkalab/lab/step_through.py</name>
     <message>
       <source>{application} is still running in group {group}, and KafkaLab cannot stop it. Stop it first.</source>
       <translation>{application}이(가) 아직 그룹 {group}에서 실행 중이며 KafkaLab이 중지할 수 없습니다. 먼저 중지하세요.</translation>

@@ -2,14 +2,14 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/workload/app_demo.py</name>
+    <name>kafkalab/lab/workload/app_demo.py</name>
     <message>
       <source>The demo clients did not stop in time.</source>
       <translation>데모 클라이언트가 제시간에 중지되지 않았습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/orders.py</name>
+    <name>kafkalab/lab/workload/orders.py</name>
     <message>
       <source>Write to {topic}</source>
       <translation>{topic} 토픽에 쓰기</translation>
@@ -136,14 +136,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/login.py</name>
+    <name>kafkalab/lab/workload/programs/login.py</name>
     <message>
       <source>The user {user} exists only on a secure local cluster.</source>
       <translation>{user} 사용자는 보안을 켠 로컬 클러스터에만 있습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/presets.py</name>
+    <name>kafkalab/lab/workload/programs/presets.py</name>
     <message>
       <source>Partitioning by key</source>
       <translation>키 기반 파티셔닝</translation>
@@ -186,14 +186,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/process.py</name>
+    <name>kafkalab/lab/workload/programs/process.py</name>
     <message>
       <source>The cluster did not respond, so the client exited without closing cleanly.</source>
       <translation>클러스터가 응답하지 않아 클라이언트가 정상적으로 닫히지 못하고 종료되었습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/program.py</name>
+    <name>kafkalab/lab/workload/programs/program.py</name>
     <message>
       <source>The client process could not be started: {reason}</source>
       <translation>클라이언트의 프로세스를 시작하지 못했습니다: {reason}</translation>
@@ -204,14 +204,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/roster.py</name>
+    <name>kafkalab/lab/workload/programs/roster.py</name>
     <message>
       <source>There can be at most {count} built-in clients. Remove some first.</source>
       <translation>내장 클라이언트는 최대 {count}개까지 가능합니다. 먼저 일부를 제거하세요.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/settings.py</name>
+    <name>kafkalab/lab/workload/programs/settings.py</name>
     <message>
       <source>Stop after this many records (0 = no limit).</source>
       <translation>이 개수만큼 처리하면 중지합니다(0: 제한 없음).</translation>
@@ -562,7 +562,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/programs/spec.py</name>
+    <name>kafkalab/lab/workload/programs/spec.py</name>
     <message>
       <source>Enter up to 249 ASCII letters, digits, dots, hyphens and underscores.</source>
       <translation>영문자, 숫자, 마침표, 하이픈, 밑줄로 249자까지 입력하세요.</translation>
@@ -609,7 +609,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/workload/traffic.py</name>
+    <name>kafkalab/lab/workload/traffic.py</name>
     <message>
       <source>Demo traffic stopped because its topic {topic} was deleted.</source>
       <translation>{topic} 토픽이 삭제되어 데모 트래픽이 중지되었습니다.</translation>

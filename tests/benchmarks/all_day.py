@@ -133,7 +133,7 @@ def run_app(traffic: str, seconds: float) -> None:
     """Start as ``kafkalab app`` does. Importing the tests' helpers would add to the start and to the memory."""
     from kafkalab.cli.imports import long_lived_imports
     from kafkalab.cluster.options import ClusterOptions
-    from kafkalab.host.remote_host import start_host_process
+    from kafkalab.lab.remote_host import start_host_process
 
     process = start_host_process()
     with long_lived_imports():

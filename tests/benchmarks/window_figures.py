@@ -58,7 +58,7 @@ def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     """Start as ``kafkalab app`` does, with the sample traffic off."""
     from kafkalab.cli.imports import long_lived_imports
     from kafkalab.cluster.options import ClusterOptions
-    from kafkalab.host.remote_host import start_host_process
+    from kafkalab.lab.remote_host import start_host_process
 
     process = start_host_process()
     with long_lived_imports():

@@ -23,8 +23,8 @@ TEST_TOOLS = (
     *("authlib", "cachetools", "httpx", "requests"),
 )
 USERS_OF_LIBRARIES = (
-    *("control", "registry", "analysis/recording", "records/formats", "records/test_filters.py", "engine/record", "engine/security"),
-    *("engine/tls", "engine/server/applications", "cluster/queries", "connect", "cli/test_cli.py"),
+    *("lab/control", "registry", "analysis/recording", "records/formats", "records/test_filters.py", "engine/record", "engine/security"),
+    *("engine/tls", "engine/server/applications", "cluster/queries", "lab/connect", "cli/test_cli.py"),
 )
 """The unit tests of the code that calls the dependencies."""
 DIFFER_AT_LOWER_BOUNDS = (

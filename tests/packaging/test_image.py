@@ -15,10 +15,10 @@ import pytest
 from kafkalab.cli.image import options_from
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.standalone.node import single_node_spec
-from kafkalab.control.client import ControlClient, ControlError
-from kafkalab.control.mirror import LabMirror
-from kafkalab.control.published import published_lab_at
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.lab.control.client import ControlClient, ControlError
+from kafkalab.lab.control.mirror import LabMirror
+from kafkalab.lab.control.published import published_lab_at
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for
 

@@ -7,8 +7,8 @@ import pytest
 from kafkalab import Finding, LedgerEntry, Trace, TracedReader, TracedRecord
 from kafkalab.cluster.interface import QUERIES
 from kafkalab.cluster.queries.serialization import convert_arguments
-from kafkalab.control.openapi import openapi_document
 from kafkalab.engine.telemetry.applications import InstanceSummary
+from kafkalab.lab.control.openapi import openapi_document
 
 RELEASED_FIELDS = {
     Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_over request_ids deed "

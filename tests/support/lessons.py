@@ -13,8 +13,8 @@ from kafkalab.cluster.snapshot import ClusterSnapshot, NodeFacts, build_snapshot
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
+from kafkalab.lab.workload.programs.roster import ProgramRoster
 from kafkalab.lessons.stage import LessonStage
-from kafkalab.workload.programs.roster import ProgramRoster
 
 MANUAL_PAGE: Final = (Path(__file__).parents[2] / "resources" / "manual" / "writing-lessons.md").read_text(encoding="utf-8")
 EXAMPLE: Final[str] = re.findall(r"````markdown\n(.*?)````", MANUAL_PAGE, re.DOTALL)[0]

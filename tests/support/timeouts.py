@@ -13,7 +13,7 @@ import pytest
 
 from kafkalab.cluster.local import cluster as local_cluster
 from kafkalab.engine.server.node import KafkaNode
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -9,9 +9,9 @@ import pytest
 from kafkalab.cluster.command import Command, Kind
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.watchers.stacks import StackWatch
-from kafkalab.control.arguments import InvalidRequest, from_strings, from_text_command, options_as_pairs
-from kafkalab.control.operations import OPERATIONS
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.lab.control.arguments import InvalidRequest, from_strings, from_text_command, options_as_pairs
+from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.registry.errors import RegistryError
 from kafkalab.registry.request import Request
 from kafkalab.tools.clients.options import is_true

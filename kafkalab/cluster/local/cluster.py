@@ -96,7 +96,7 @@ _log = logging.getLogger(__name__)
 
 
 class BaseCluster(RecordedCommands, ClusterInterface):
-    """The nodes of a cluster on this machine. :class:`kafkalab.host.cluster.LocalCluster` adds the HTTP servers."""
+    """The nodes of a cluster on this machine. :class:`kafkalab.lab.cluster.LocalCluster` adds the HTTP servers."""
 
     def __init__(
         self,

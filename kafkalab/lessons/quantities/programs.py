@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Final
 
+from kafkalab.lab.workload.programs.program import ProgramState
+from kafkalab.lab.workload.programs.report import ProgramReport
+from kafkalab.lab.workload.programs.settings import SETTINGS
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity
-from kafkalab.workload.programs.program import ProgramState
-from kafkalab.workload.programs.report import ProgramReport
-from kafkalab.workload.programs.settings import SETTINGS
 
 
 def _busiest(report: ProgramReport) -> Value:

@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.levels import (
     ReplicaKey,
     TopicKey,
 )
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from kafkalab.simulator.scenarios.stage import (
     CLIENT_ID,
     QUICK,

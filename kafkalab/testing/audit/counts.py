@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from kafkalab.analysis.ledger.statement import LedgerCount
 from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, is_lower_bound
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 
 Counts = Mapping[str, LedgerCount]
 """Record counts summed over all topics, keyed by category, such as "lost"."""

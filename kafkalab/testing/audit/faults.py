@@ -10,7 +10,7 @@ from kafkalab.engine.faults.classics import classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.testing.audit.application_faults import APPLICATION_FAULTS, ApplicationFault
 from kafkalab.testing.audit.outages import OUTAGE_FEED_INTERVAL_S, Steps, kill_and_restart, restart_all
 from kafkalab.testing.audit.rejected_write import REJECTED_WRITE

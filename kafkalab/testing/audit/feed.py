@@ -16,7 +16,7 @@ from kafkalab.cluster.new_topics import NewTopic, create_missing
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.partitioner import partition_of
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.records.files.samples import read_samples
 from kafkalab.records.formats import FormatError
 from kafkalab.records.record import Headers, size_of_headers

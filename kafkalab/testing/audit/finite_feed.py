@@ -17,7 +17,7 @@ from kafkalab.cluster.admin import CLIENT_ID
 from kafkalab.cluster.new_topics import NewTopic, create_missing
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.running_clock import running_ms
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.records.writing.producer import NewRecord, Producer
 from kafkalab.testing.audit.feed import Feed
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.host.cluster import READY_TIMEOUT_S, ClusterHost
+from kafkalab.lab.cluster import READY_TIMEOUT_S, ClusterHost
 
 OUTAGE_FEED_INTERVAL_S: Final = 1.0
 """The interval between writes to the input topics while brokers restart. The records are written more slowly so that they cover more of the

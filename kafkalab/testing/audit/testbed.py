@@ -13,7 +13,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.admin import CLIENT_ID
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
 from kafkalab.engine.telemetry.running_clock import running_ms
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.finite_feed import ROUND_INTERVAL_S, FiniteFeed, Stage
 from kafkalab.testing.audit.instances import Instances

@@ -12,7 +12,7 @@ from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.analysis.requests.row import Row
 from kafkalab.cluster.snapshot import PartitionSnapshot
 from kafkalab.engine.telemetry.running_clock import running_ms
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from kafkalab.testing.audit.application_faults import ApplicationFault
 from kafkalab.testing.audit.outages import OUTAGE_FEED_INTERVAL_S, kill_and_restart
 from kafkalab.testing.audit.progress import awaits_replicas, is_commit

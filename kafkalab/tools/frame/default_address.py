@@ -43,8 +43,8 @@ def default_address(words: Sequence[str], position: int, *, only_reads: bool, ch
         return DefaultAddress(message=f"{VARIABLE} is empty. Check for an unset shell variable.")
     if named and (only_reads or _is_own_cluster(named)):
         return DefaultAddress(named, f"Using {named} from {VARIABLE}.")
-    from kafkalab.control.discovery import running_labs
-    from kafkalab.control.guesses import command_line
+    from kafkalab.lab.control.discovery import running_labs
+    from kafkalab.lab.control.guesses import command_line
 
     labs = running_labs()
     if not labs and not named:
@@ -66,7 +66,7 @@ def default_address(words: Sequence[str], position: int, *, only_reads: bool, ch
 
 def _is_own_cluster(address: str) -> bool:
     # Imported lazily, because a tool that only reads does not need it.
-    from kafkalab.control.own_clusters import is_own_cluster
+    from kafkalab.lab.control.own_clusters import is_own_cluster
 
     return is_own_cluster(address)
 

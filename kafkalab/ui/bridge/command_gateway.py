@@ -30,9 +30,9 @@ from kafkalab.ui.model.core.links import Link
 
 if TYPE_CHECKING:
     from kafkalab.cluster.interface import ClusterInterface
+    from kafkalab.lab.workload.remote import RemoteWorkload
+    from kafkalab.lab.workload.status import WorkloadStatus
     from kafkalab.ui.model.core.entities import Topic
-    from kafkalab.workload.remote import RemoteWorkload
-    from kafkalab.workload.status import WorkloadStatus
 
 _log = logging.getLogger(__name__)
 

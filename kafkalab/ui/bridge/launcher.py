@@ -172,7 +172,7 @@ class Launcher(QObject):
 
         :raises HostError: if the cluster does not respond, or does not accept programs.
         """
-        from kafkalab.control.client import ControlClient
+        from kafkalab.lab.control.client import ControlClient
         from kafkalab.runner.remote import RemoteCluster
 
         return RemoteCluster(ControlClient(self._url, self._token)).variable_names()

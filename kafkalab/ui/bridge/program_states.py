@@ -2,9 +2,9 @@
 
 from typing import Final
 
+from kafkalab.lab.workload.programs.program import ProgramState, ProgramStatus
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.core.states import Tone
-from kafkalab.workload.programs.program import ProgramState, ProgramStatus
 
 _STATES: Final = {
     ProgramState.STOPPED: ("○", translatable("stopped"), Tone.MUTED),

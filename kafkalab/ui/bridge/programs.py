@@ -7,17 +7,17 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from kafkalab.client.built_in_names import BUILT_IN_PREFIX
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
+from kafkalab.lab.workload.programs.presets import PARTITIONS, PRESETS, ProgramPreset, free_name
+from kafkalab.lab.workload.programs.program import HISTORY_MAX, ClientProgram, ProgramState, ProgramStatus
+from kafkalab.lab.workload.programs.report import REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord, WaitingBatch
+from kafkalab.lab.workload.programs.roster import PROGRAMS_MAX, TOO_MANY, ProgramRoster
+from kafkalab.lab.workload.programs.settings import SECTIONS, SETTINGS, Kind, ProgramSetting
+from kafkalab.lab.workload.programs.spec import ManualStep, ProgramSpec
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
-from kafkalab.workload.programs.presets import PARTITIONS, PRESETS, ProgramPreset, free_name
-from kafkalab.workload.programs.program import HISTORY_MAX, ClientProgram, ProgramState, ProgramStatus
-from kafkalab.workload.programs.report import REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord, WaitingBatch
-from kafkalab.workload.programs.roster import PROGRAMS_MAX, TOO_MANY, ProgramRoster
-from kafkalab.workload.programs.settings import SECTIONS, SETTINGS, Kind, ProgramSetting
-from kafkalab.workload.programs.spec import ManualStep, ProgramSpec
 
 __all__ = [
     "HISTORY_MAX",

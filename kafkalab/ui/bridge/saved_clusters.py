@@ -19,9 +19,9 @@ from kafkalab.cluster.saved.entry import SavedCluster
 from kafkalab.cluster.saved.folders import holds_cluster, is_of_kafka, size_of
 from kafkalab.cluster.saved.library import DEFAULT_KEY, Library, bootstrap_address, free_name, why_not_name
 from kafkalab.cluster.saved.presets import PRESETS
-from kafkalab.control.discovery import RunningLab, lab_at, running_labs, why_incompatible
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock
+from kafkalab.lab.control.discovery import RunningLab, lab_at, running_labs, why_incompatible
 from kafkalab.ui.language import tr
 
 __all__ = [

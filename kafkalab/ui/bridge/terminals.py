@@ -13,8 +13,8 @@ from typing import Final, NamedTuple
 from kafkalab.client import powershell
 from kafkalab.cluster.processes.variables import path_entries, set_path_entries
 from kafkalab.cluster.runs.environment import BOOTSTRAP_VARIABLE, OWN_CLUSTER_VARIABLE
-from kafkalab.control.discovery import lab_at
 from kafkalab.engine.common.texts import one_line, translatable
+from kafkalab.lab.control.discovery import lab_at
 from kafkalab.ui.bridge.editors import find_program
 from kafkalab.ui.bridge.start_scripts import remove_start_script, write_start_script
 from kafkalab.ui.bridge.user_environment import user_environment

@@ -24,12 +24,12 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.java.rest import WorkerError
 from kafkalab.cluster.java.settings import WORKERS_GROUP
-from kafkalab.connect.connectors import Connector
-from kafkalab.connect.rest import WorkerApi
-from kafkalab.connect.watcher import ConnectState, ConnectWatcher, WorkerGroupInfo
 from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.engine.telemetry.levels import GroupKey
+from kafkalab.lab.connect.connectors import Connector
+from kafkalab.lab.connect.rest import WorkerApi
+from kafkalab.lab.connect.watcher import ConnectState, ConnectWatcher, WorkerGroupInfo
 from tests.conformance.connect.flows import PASSWORD, FileFlow, TableFlow, TopicReader
 from tests.conformance.connect.postgres import Postgres, running_postgres
 from tests.conformance.connect.recorded import bytes_in

@@ -15,7 +15,7 @@ import yaml
 from kafkalab.cluster.containers.compose.cluster import read_compose
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.identity import JAVA_NAME_OPTION
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.apache.apache_kafka import classpath, java_client
 from tests.support.namespaces.isolation import isolated
 from tests.support.namespaces.network import LAYOUTS, Layout, ProjectNetwork, running

@@ -12,8 +12,8 @@ from typing import Any, Final
 import pytest
 from confluent_kafka import Producer
 
-from kafkalab.control.client import ControlClient
-from kafkalab.control.discovery import running_labs
+from kafkalab.lab.control.client import ControlClient
+from kafkalab.lab.control.discovery import running_labs
 from tests.support.namespaces.docker.commands import install
 from tests.support.namespaces.isolation import isolated
 from tests.support.waiting import WAIT_S, wait_for

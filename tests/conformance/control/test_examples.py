@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.control.as_test import LANGUAGES, as_http_test
 from kafkalab.engine.faults.as_test import plan_test
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.lab.control.as_test import LANGUAGES, as_http_test
 
 pytestmark = pytest.mark.oracle
 

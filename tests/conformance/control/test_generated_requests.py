@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from kafkalab import Lab
-from kafkalab.control.operations import OPERATIONS
+from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.testing.defaults import TEST_SETTINGS
 from kafkalab.web import listener
 from tests.support.http_calls import call
@@ -26,7 +26,7 @@ EXISTING = {"node_id": 1, "a": 1, "b": "clients", "topic": "orders", "partition"
 def schema():
     import schemathesis
 
-    from kafkalab.control.openapi import openapi_document
+    from kafkalab.lab.control.openapi import openapi_document
 
     # Without a security requirement, Schemathesis leaves the token alone and varies only the arguments.
     return schemathesis.openapi.from_dict({**openapi_document(), "security": []})

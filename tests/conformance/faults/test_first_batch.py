@@ -4,9 +4,9 @@ import pytest
 from confluent_kafka import Producer
 
 from kafkalab import Errors, Lab
-from kafkalab.control.client import ControlClient
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
+from kafkalab.lab.control.client import ControlClient
 from tests.support.clients.raw_client import RawClient
 from tests.support.waiting import wait_for
 

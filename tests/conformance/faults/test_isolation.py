@@ -23,7 +23,7 @@ from kafkalab.engine.telemetry.events import (
 )
 from kafkalab.engine.telemetry.hub import HubSubscription, TelemetryHub
 from kafkalab.engine.telemetry.levels import LinksKey, LinksLevel
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.conformance.conftest import FAST_FAILOVER, PATIENT_FAILOVER, PATIENT_SESSION_MS
 from tests.support.clients.steady_load import WAIT_S, Load, check
 from tests.support.thorough import thorough

@@ -15,7 +15,7 @@ from kafkalab.analysis.requests.sent_records import request_of
 from kafkalab.cli.orders import obey
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.clients.wire import METADATA, Wire, produce
 from tests.support.waiting import wait_for

@@ -21,7 +21,7 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.voice import Voice
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.support.clients.wire import METADATA, Wire, fetch, long_poll, produce
 from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for

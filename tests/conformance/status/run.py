@@ -17,7 +17,7 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.snapshot import ClusterSnapshot
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.conformance.status.connector import SINK_CONNECTOR, SinkConnector
 from tests.conformance.status.habits import habits_of
 from tests.conformance.status.proxy import proxy_for

@@ -9,7 +9,7 @@ import pytest
 from generators.guides import ROOT, examples_in, matches
 
 from kafkalab import Lab
-from kafkalab.control.discovery import DIRECTORY_VARIABLE
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
 from tests.conformance.status.connector import TIMEOUT_S
 from tests.conformance.status.service import Program
 from tests.support.clients.sample_records import produce

@@ -10,8 +10,8 @@ import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import HostError, Lab
-from kafkalab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.engine.telemetry.identity import Declaration
+from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.records.stepping.waiting import LISTED_MAX
 from kafkalab.testing.reusable_lab import ReusableLab
 from tests.support.waiting import wait_for

@@ -24,7 +24,7 @@ from kafkalab.engine.protocol.metadata_records import (
     MetadataRecord,
 )
 from kafkalab.engine.telemetry.levels import ClockKey, GroupKey, LinksKey, RulesKey, TransactionKey
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 from tests.support.leaks import has_passed
 from tests.support.suites import may_use_clusters
 from tests.support.waiting import LOOK_S

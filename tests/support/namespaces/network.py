@@ -17,7 +17,7 @@ import psutil
 
 from kafkalab.cluster.containers.compose.relays import Relay, RelayRequest, relay_source
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.waiting import WAIT_S, wait_for
 
 Layout = Literal["engine", "desktop"]

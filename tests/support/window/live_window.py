@@ -17,12 +17,12 @@ from PySide6.QtWidgets import QApplication
 from kafkalab import Lab
 from kafkalab.client.security import ClusterAccess
 from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.lab.workload.traffic import Workload
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.workload.traffic import Workload
 
 
 @dataclass(frozen=True)

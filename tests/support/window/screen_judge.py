@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from kafkalab.ui.itemmodels.inspection import inspect
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Partition

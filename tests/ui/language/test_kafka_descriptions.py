@@ -11,9 +11,9 @@ from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.group.streams.states import StreamsGroupState
 from kafkalab.engine.coordinator.transaction.states import TransactionState
+from kafkalab.lab.workload.programs.settings import SETTINGS
 from kafkalab.ui.language import tr
 from kafkalab.ui.widgets.state_diagram import state_label
-from kafkalab.workload.programs.settings import SETTINGS
 
 HANGUL = re.compile("[가-힣]")
 

@@ -7,7 +7,7 @@ import pytest
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.events import NodeKilled, QuorumLeaderElected, TopicCreationFailed
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.simulator.run import RunSettings, run_seed
 from kafkalab.ui.language import tr_message
 from tests.support.thorough import thorough

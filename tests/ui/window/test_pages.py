@@ -17,6 +17,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, PartitionKey, PartitionLevel
+from kafkalab.lab.workload.programs.presets import SAMPLE_PRODUCER
 from kafkalab.ui.bridge.command_gateway import describe_failure
 from kafkalab.ui.features.map.offers import DISMISS, TOUR
 from kafkalab.ui.itemmodels.roles import LinkRole
@@ -29,7 +30,6 @@ from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.shell.frame.layouts import first_size
 from kafkalab.ui.shell.parts.page_head import Diagnosis
 from kafkalab.ui.shell.parts.stage import CLIENTS, CLUSTER, FLOW, GROUP, TOPIC, TOPICS
-from kafkalab.workload.programs.presets import SAMPLE_PRODUCER
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.clicks import click, click_in_sidebar, click_tab
 from tests.support.window.clipping import clipped_texts

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.ui.bridge import attention
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.record_reader import RecordReader

@@ -14,7 +14,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.workload.traffic import Workload
+from kafkalab.lab.workload.traffic import Workload
 from tests.support.window.live_window import WindowHost
 from tests.support.window.rewinding import RewindJudge, feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec

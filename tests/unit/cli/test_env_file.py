@@ -17,7 +17,7 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.new_topics import NewTopic, parse_topic
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.clients.our_tools import run_tool
 from tests.support.waiting import WAIT_S
 

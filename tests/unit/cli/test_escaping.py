@@ -14,8 +14,8 @@ from typer.testing import CliRunner
 
 from kafkalab.cli import commands
 from kafkalab.cli.escaping import EscapingGroup
-from kafkalab.control.client import ControlError
 from kafkalab.engine.common.terminal_output import escape_output, unescaped, write_utf8
+from kafkalab.lab.control.client import ControlError
 from kafkalab.tools import launch
 
 CONTROLS = "\x00\x07\x08\x1b\r\x7f\x85\x9b\u202e\u2066"
@@ -54,7 +54,7 @@ def redirect(monkeypatch):
 def client(monkeypatch):
     """The control client that ``ctl`` uses."""
     client = MagicMock()
-    monkeypatch.setattr(import_module("kafkalab.control.ctl"), "select_cluster", lambda command, name, deadline: client)
+    monkeypatch.setattr(import_module("kafkalab.lab.control.ctl"), "select_cluster", lambda command, name, deadline: client)
     return client
 
 

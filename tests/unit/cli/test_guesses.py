@@ -12,9 +12,9 @@ from typer.testing import CliRunner
 from kafkalab import __main__
 from kafkalab.cli import commands
 from kafkalab.cluster.queries.serialization import encode
-from kafkalab.control.arguments import InvalidRequest, from_text_command, operation_named, options_as_pairs
-from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
-from kafkalab.control.guesses import GUESSES, advice_for
+from kafkalab.lab.control.arguments import InvalidRequest, from_text_command, operation_named, options_as_pairs
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
+from kafkalab.lab.control.guesses import GUESSES, advice_for
 from tests.support.released_commands.parsing import parse_command
 
 LAB = {"name": "shop", "pid": 4711, "started_ms": 0, "cluster_id": "id", "url": "", "token": "", "version": "1"}

@@ -15,10 +15,10 @@ from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN
 from kafkalab.cli.help_command import TOOL_EXAMPLES
 from kafkalab.cli.help_pages import OPTION_GROUPS, OVERVIEW, PAGES
-from kafkalab.control import ctl_help
-from kafkalab.control.ctl_tasks import COMMON, TASKS
-from kafkalab.control.operations import OPERATIONS
 from kafkalab.engine.common.resources import manual_dir
+from kafkalab.lab.control import ctl_help
+from kafkalab.lab.control.ctl_tasks import COMMON, TASKS
+from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.records.format_kinds import READABLE_NAMES, WRITABLE_NAMES
 from kafkalab.tools.table import TOOLS
 from tests.support.released_commands.parsing import parse_command
@@ -125,7 +125,7 @@ def test_produce_lists_the_formats() -> None:
 
 def test_each_ctl_command_belongs_to_one_task() -> None:
     verbs = [operation.verb for operation in OPERATIONS.values() if operation.has_simple_arguments]
-    assert sorted(VERBS) == sorted([*verbs, "env"]), "Update kafkalab/control/ctl_tasks.py"
+    assert sorted(VERBS) == sorted([*verbs, "env"]), "Update kafkalab/lab/control/ctl_tasks.py"
 
 
 def test_the_common_ctl_commands_exist() -> None:

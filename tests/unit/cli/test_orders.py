@@ -11,7 +11,7 @@ import pytest
 from kafkalab.cli.orders import obey
 from kafkalab.cluster.commands.cluster import COMMANDS, parse_order
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.fakes.fake_nodes import FakeCluster
 
 

@@ -12,7 +12,7 @@ from kafkalab.cluster.local import resizing
 from kafkalab.cluster.plan.layout import ClusterPlan, plan, with_broker, without_node
 from kafkalab.cluster.plan.listeners import plan_listeners
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 from tests.support.clients.steady_load import Load, check
 from tests.support.ports import free_port
 

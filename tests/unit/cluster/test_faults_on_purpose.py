@@ -12,7 +12,7 @@ from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import BrokerUnfenced, ClockJumped, Event, LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, DiskFaultsKey, DiskFaultsLevel, LinksKey, LinksLevel, LinkState
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.fakes.fake_nodes import FakeCluster
 
 pytestmark = pytest.mark.integration

@@ -31,7 +31,7 @@ from kafkalab.engine.telemetry.levels import (
     TopicKey,
     TopicLevel,
 )
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.fakes.fake_nodes import FakeCluster, FakeRunner
 
 pytestmark = pytest.mark.integration

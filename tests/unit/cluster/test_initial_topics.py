@@ -6,7 +6,7 @@ from kafkalab.cluster.errors import RequestRejected
 from kafkalab.cluster.local import initial_topics
 from kafkalab.cluster.new_topics import NewTopic
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 
 pytestmark = pytest.mark.integration
 

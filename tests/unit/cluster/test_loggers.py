@@ -9,7 +9,7 @@ from kafkalab.cluster.loggers import silent_cluster
 OF_CLUSTER = (
     "kafkalab.engine.events",
     "kafkalab.cluster.nodes.node_supervisor",
-    "kafkalab.host.api",
+    "kafkalab.lab.api",
     "kafkalab.analysis.findings.examiner",
 )
 

@@ -8,7 +8,7 @@ from kafkalab.client.quorum import describe_quorum
 from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.host.api import Lab
+from kafkalab.lab.api import Lab
 
 QUICK = {"controller.quorum.fetch.timeout.ms": "300", "controller.quorum.election.timeout.ms": "300"}
 

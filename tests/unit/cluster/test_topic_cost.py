@@ -11,7 +11,7 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.snapshot import build_snapshot
 from kafkalab.engine.telemetry.hub import HubSubscription, TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 
 
 def gauges_of(topic: str) -> dict[LevelKey, Level]:

@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.lab.workload.programs.spec import ProgramSpec
 from kafkalab.lessons.equivalents import equivalents
 from kafkalab.lessons.facts import ClusterObserver
 from kafkalab.lessons.orders import read_order
 from kafkalab.lessons.reader import read_lesson
 from kafkalab.lessons.readings import Situation, read_reading, read_words
 from kafkalab.lessons.stage import own_stage
-from kafkalab.workload.programs.spec import ProgramSpec
 from tests.support.lessons import PlayedCluster, lesson_file
 from tests.support.shells import needs_sh, run_sh
 from tests.support.waiting import WAIT_S, wait_for

@@ -9,6 +9,7 @@ import pytest
 
 from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.engine.faults.classics import classic_rule
+from kafkalab.lab.workload.orders import CLIENT_ORDERS
 from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
 from kafkalab.lessons.errors import LessonError
 from kafkalab.lessons.outline import LABELS
@@ -17,7 +18,6 @@ from kafkalab.lessons.reader import HEAD_KEYS, STEP_KEYS, read_lesson
 from kafkalab.lessons.settings import STRING_CONFIGS
 from kafkalab.lessons.sights import CONTROLS, PAGES
 from kafkalab.lessons.waits import silent_waits
-from kafkalab.workload.orders import CLIENT_ORDERS
 from tests.support.lessons import EXAMPLE, MANUAL_PAGE, lesson_file
 
 KOREAN = "# 브로커\n\n소개\n\n## 쓰기 {#write}\n\nHint: 힌트\n\n## 종료 {#kill}\n\nQuestion: {old}?\n\n- [ ] 가\n- [x] 나\n\nButton: 확인\n\nWait: 세션\n\nThen: 끝\n\n## 과제 {#task}\n"  # noqa: E501

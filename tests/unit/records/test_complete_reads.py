@@ -10,12 +10,12 @@ import pytest
 from kafkalab.analysis.applications.polled.state import Lookup, Position
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.attached.waiting_records import FAILURES_MAX, RecordFinder
-from kafkalab.connect.internal_topics import TopicTail
 from kafkalab.copy.batches import committed, read_batches
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record import compression
 from kafkalab.engine.record.batch import Record, build_batch
+from kafkalab.lab.connect.internal_topics import TopicTail
 from kafkalab.records.finding import MatchReader
 from kafkalab.records.reading import error_groups
 from kafkalab.records.reading.logs import FetchedLogs

@@ -11,7 +11,7 @@ import pytest
 
 from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
-from kafkalab.control.client import ControlClient
+from kafkalab.lab.control.client import ControlClient
 from kafkalab.runner.remote import RemoteCluster
 from kafkalab.runner.routes import MERGED
 from kafkalab.runner.runner import Runner, RunOptions

@@ -17,9 +17,6 @@ from kafkalab.cli.exercise_output import CheckPrinter
 from kafkalab.cluster.data_dir.output_files import keep_output, output_files
 from kafkalab.cluster.processes.log_format import LineFormatter
 from kafkalab.cluster.watchers.event_log import EventLog
-from kafkalab.connect.masking import PasswordMasker
-from kafkalab.control.guesses import advice_for, advice_for_option, command_line
-from kafkalab.control.text import result_text
 from kafkalab.engine.common.known_secrets import own_secrets
 from kafkalab.engine.common.passwords import MASK
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
@@ -30,6 +27,9 @@ from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.exercises import reports as exercise_reports
 from kafkalab.exercises.exercise import BUILT_IN
 from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
+from kafkalab.lab.connect.masking import PasswordMasker
+from kafkalab.lab.control.guesses import advice_for, advice_for_option, command_line
+from kafkalab.lab.control.text import result_text
 from kafkalab.runner.archive import OutputArchive
 from kafkalab.testing.audit import reports as audit_reports
 from kafkalab.testing.report import application_lines

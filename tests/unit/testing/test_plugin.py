@@ -38,7 +38,7 @@ def test_clean(kafkalab, turn):
     assert len(kafkalab.describe().topics["audit"].partitions) == 2
     assert os.environ["BROKER_URL"] == "kafka://" + os.environ["KAFKA_BOOTSTRAP_SERVERS"] == "kafka://" + kafkalab.bootstrap_servers
     assert os.environ["SCHEMA_REGISTRY_URL"] == kafkalab.schema_registry_url != ""
-    assert "@py_builtins" not in vars(sys.modules["kafkalab.host.cluster"])
+    assert "@py_builtins" not in vars(sys.modules["kafkalab.lab.cluster"])
 
 @pytest.mark.kafkalab(fresh=True, config={"num.partitions": 5})
 def test_markers_are_merged(kafkalab, kafkalab_session):

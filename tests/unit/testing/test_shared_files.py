@@ -14,9 +14,9 @@ from kafkalab import Lab
 from kafkalab.analysis.recording.about import About
 from kafkalab.analysis.recording.file import open_recording, save_recording
 from kafkalab.analysis.recording.recorder import Recorder
-from kafkalab.control.discovery import running_labs
-from kafkalab.control.mirror import LabMirror
 from kafkalab.engine.common.passwords import MASK
+from kafkalab.lab.control.discovery import running_labs
+from kafkalab.lab.control.mirror import LabMirror
 from kafkalab.testing.report import failure_report
 from tests.support.audits import ROOT
 from tests.support.waiting import wait_for

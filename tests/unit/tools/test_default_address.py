@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 from kafkalab import Lab
 from kafkalab.cli import commands
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, OWN_CLUSTER_VARIABLE
-from kafkalab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
+from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
 from kafkalab.testing.environment import variables_of
 from kafkalab.tools import launch
 from kafkalab.tools.frame.call import ToolCall

@@ -11,8 +11,8 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.actions import Action
 
 if TYPE_CHECKING:
-    from kafkalab.connect.connectors import Connector
-    from kafkalab.connect.rest import WorkerApi
+    from kafkalab.lab.connect.connectors import Connector
+    from kafkalab.lab.connect.rest import WorkerApi
 
 START_WORKER: Final = "java.start_connect"
 

@@ -10,10 +10,10 @@ from typing import Final
 from PySide6.QtWidgets import QCheckBox, QFormLayout, QLineEdit, QPushButton, QWidget
 
 from kafkalab.cluster.java.rest import check_connector_name
-from kafkalab.connect.connectors import Connector
-from kafkalab.connect.masking import PLUGIN_SETTING, PasswordMasker
-from kafkalab.connect.rest import ConnectorPlugin, SettingDefinition, ValidatedSetting, WorkerApi
-from kafkalab.connect.watcher import ConnectState
+from kafkalab.lab.connect.connectors import Connector
+from kafkalab.lab.connect.masking import PLUGIN_SETTING, PasswordMasker
+from kafkalab.lab.connect.rest import ConnectorPlugin, SettingDefinition, ValidatedSetting, WorkerApi
+from kafkalab.lab.connect.watcher import ConnectState
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.connect.setting_field import SettingField
 from kafkalab.ui.features.connect.watch import ConnectWatch

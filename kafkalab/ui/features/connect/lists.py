@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from PySide6.QtWidgets import QPushButton
 
 from kafkalab.analysis.connect_records import Store
-from kafkalab.connect.connectors import FAILED, STOPPED, UNASSIGNED
-from kafkalab.connect.replay import ConnectChange
-from kafkalab.connect.watcher import ConnectWorker
+from kafkalab.lab.connect.connectors import FAILED, STOPPED, UNASSIGNED
+from kafkalab.lab.connect.replay import ConnectChange
+from kafkalab.lab.connect.watcher import ConnectWorker
 from kafkalab.ui.features.connect.watch import ConnectWatch
 from kafkalab.ui.features.connect.words import STATE_SIGNS
 from kafkalab.ui.itemmodels.tables import Column

@@ -7,9 +7,9 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from kafkalab.connect.masking import masked_value, unmasked
-from kafkalab.connect.rest import SettingDefinition
 from kafkalab.engine.common.passwords import MASK
+from kafkalab.lab.connect.masking import masked_value, unmasked
+from kafkalab.lab.connect.rest import SettingDefinition
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import short_name
 from kafkalab.ui.theme.plain_text import visible, visible_lines

@@ -17,8 +17,8 @@ from kafkalab.ui.shell.context import WindowContext
 
 if TYPE_CHECKING:
     from kafkalab.client.client import KafkaClient
-    from kafkalab.connect.connectors import Connector
-    from kafkalab.connect.watcher import ConnectState, ConnectWatcher
+    from kafkalab.lab.connect.connectors import Connector
+    from kafkalab.lab.connect.watcher import ConnectState, ConnectWatcher
 
 CLIENT_ID: Final = "kafkalab-window-connect"
 TIMEOUT_S: Final = 5.0
@@ -139,7 +139,7 @@ class ConnectWatch(QObject):
             from kafkalab.analysis.connect_records import Store
             from kafkalab.client.client import KafkaClient
             from kafkalab.client.metadata import parse_bootstrap_servers
-            from kafkalab.connect.watcher import ConnectWatcher, WorkerGroupInfo
+            from kafkalab.lab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 
             if followed.watcher is None:
                 servers = lambda: parse_bootstrap_servers(gateway.access().bootstrap_servers)  # noqa: E731

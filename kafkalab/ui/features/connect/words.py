@@ -14,8 +14,8 @@ from kafkalab.ui.shell.parts.page_head import Diagnosis, Heading
 from kafkalab.ui.theme.formats import short_name
 
 if TYPE_CHECKING:
-    from kafkalab.connect.connectors import Connector, RunStatus
-    from kafkalab.connect.watcher import ConnectState
+    from kafkalab.lab.connect.connectors import Connector, RunStatus
+    from kafkalab.lab.connect.watcher import ConnectState
 
 CAUSE_LENGTH_MAX: Final = 300
 STATE_SIGNS: Final = {

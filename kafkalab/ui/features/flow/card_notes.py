@@ -5,10 +5,10 @@ from functools import lru_cache
 from math import ceil
 
 from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.lab.workload.programs.order_records import CUSTOMER_NAMES
 from kafkalab.ui.bridge.programs import PartitionReport, ProgramState, ProgramStatus
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import format_offset, join_names
-from kafkalab.workload.programs.order_records import CUSTOMER_NAMES
 
 
 def _partition_names(numbers: Iterable[int]) -> str:

@@ -28,7 +28,7 @@ from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import warning_box
 
 if TYPE_CHECKING:
-    from kafkalab.workload.status import ClientState, WorkloadStatus
+    from kafkalab.lab.workload.status import ClientState, WorkloadStatus
 
 _ALL_VERBS: Final[frozenset[Verb]] = frozenset(get_args(Verb))
 _LESSON_VERBS: Final[Mapping[str, tuple[Verb, ...]]] = {

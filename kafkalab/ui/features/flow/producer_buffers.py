@@ -4,13 +4,13 @@ from collections import deque
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from kafkalab.lab.workload.programs.report import REPORT_INTERVAL_MS
 from kafkalab.ui.bridge.programs import ProgramState, ProgramStatus, WaitingBatch
 from kafkalab.ui.features.flow.controls import BufferLane
 from kafkalab.ui.language import tr
-from kafkalab.workload.programs.report import REPORT_INTERVAL_MS
 
 if TYPE_CHECKING:
-    from kafkalab.workload.status import WorkloadStatus
+    from kafkalab.lab.workload.status import WorkloadStatus
 
 VISIBLE_LINGER_MS: Final = 300
 """A batch that waits for less time than this leaves too quickly to be seen."""

@@ -31,7 +31,7 @@ from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_offset
 
 if TYPE_CHECKING:
-    from kafkalab.workload.status import DemoClient, WorkloadStatus
+    from kafkalab.lab.workload.status import DemoClient, WorkloadStatus
 
 POSITIONS_MAX: Final = 12
 

@@ -31,7 +31,7 @@ from kafkalab.ui.model.state.connect import ConnectorSign, is_worker_group
 from kafkalab.ui.theme.formats import format_rate
 
 if TYPE_CHECKING:
-    from kafkalab.workload.status import WorkloadStatus
+    from kafkalab.lab.workload.status import WorkloadStatus
 
 FACT_SEPARATOR: Final = " · "
 GRAPH_PARTS: Final = (Part.APPLICATIONS, Part.TOPICS, Part.PARTITIONS, Part.FINDINGS, Part.GROUPS, Part.STATUSES, Part.HEALTH)

@@ -13,7 +13,7 @@ from kafkalab.ui.widgets.basic import label, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 
 if TYPE_CHECKING:
-    from kafkalab.workload.status import WorkloadStatus
+    from kafkalab.lab.workload.status import WorkloadStatus
 
 RATE_MIN: Final = 1
 RATE_MAX: Final = 50_000

@@ -11,6 +11,7 @@ from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.client.client import KafkaClient
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.lab.workload.orders import draft_of
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import ListedRecord
@@ -37,7 +38,6 @@ from kafkalab.ui.theme.formats import format_offset, short_name
 from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.form import LatestCheck, reason_of
-from kafkalab.workload.orders import draft_of
 
 
 class WriteDialog(SendingDialog):

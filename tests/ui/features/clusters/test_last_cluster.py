@@ -114,7 +114,7 @@ def test_any_cluster_option_wins_over_the_last_cluster(
     monkeypatch.setattr("kafkalab.cli.set_up_log", lambda _: None)
     monkeypatch.setattr("kafkalab.cli.app_start.long_lived_imports", nullcontext)
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
-    monkeypatch.setattr("kafkalab.host.remote_host.start_host_process", lambda: None)
+    monkeypatch.setattr("kafkalab.lab.remote_host.start_host_process", lambda: None)
     monkeypatch.setattr("kafkalab.app.run", lambda _, **named: asked.update(named) or 0)
     assert CliRunner().invoke(commands, arguments, env=environment).exit_code == 0
     assert asked["reopens_last"] is reopens_last

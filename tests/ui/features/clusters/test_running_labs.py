@@ -16,9 +16,9 @@ from shiboken6 import isValid
 from kafkalab import Lab
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.control.client import ControlClient
-from kafkalab.control.discovery import running_labs
 from kafkalab.engine.telemetry.levels import LedgerKey
+from kafkalab.lab.control.client import ControlClient
+from kafkalab.lab.control.discovery import running_labs
 from kafkalab.testing.live_window import KEPT_NOTICE
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.request_feed import read_rows

@@ -9,6 +9,7 @@ import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
+from kafkalab.lab.workload.status import DemoClient, WorkloadStatus
 from kafkalab.ui.bridge.programs import PartitionReport, ProgramReport, ProgramSpec, ProgramState, ProgramStatus, RecentRecord, WaitingBatch
 from kafkalab.ui.features.flow.card_buttons import CardButtons
 from kafkalab.ui.features.flow.client_columns import ClientColumns, clients_outline
@@ -23,7 +24,6 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group, GroupPartition, Partition, Topic
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.widgets.figures.shapes import Box, Drawing, Text, group_color
-from kafkalab.workload.status import DemoClient, WorkloadStatus
 from tests.support.window.card_places import places_in
 from tests.support.window.flow_samples import rough_width
 

@@ -9,6 +9,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
+from kafkalab.lab.workload.orders import CLIENT_ORDERS
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.progress import FILE_NAME, LessonProgress
 from kafkalab.lessons.sights import CONTROLS, MANUAL_CONTROLS, PAGES
@@ -29,7 +30,6 @@ from kafkalab.ui.model.listings.client_entries import client_entries
 from kafkalab.ui.shell.parts.stage import CLIENTS, FLOW, TOPIC, TOPICS
 from kafkalab.ui.theme.tokens import LIGHT
 from kafkalab.ui.widgets.prose import Prose
-from kafkalab.workload.orders import CLIENT_ORDERS
 from tests.support.window.accessibility import obstacles
 from tests.support.window.clicks import click, click_in_sidebar, click_tab
 from tests.support.window.findings import first_about

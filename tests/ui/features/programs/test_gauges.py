@@ -2,10 +2,10 @@
 
 import pytest
 
+from kafkalab.lab.workload.programs.program import ProgramState, ProgramStatus
+from kafkalab.lab.workload.programs.report import PartitionReport, ProgramReport
+from kafkalab.lab.workload.programs.spec import ProgramSpec
 from kafkalab.ui.features.programs.gauges import gauges_of
-from kafkalab.workload.programs.program import ProgramState, ProgramStatus
-from kafkalab.workload.programs.report import PartitionReport, ProgramReport
-from kafkalab.workload.programs.spec import ProgramSpec
 
 
 @pytest.mark.parametrize(("lag", "caption"), [(7, "7 left to fetch"), (0, "nothing left to fetch"), (-1, "")])

@@ -5,7 +5,7 @@ import pytest
 import kafkalab
 from kafkalab.cluster.command import Call, NodeId, command, commands_of
 from kafkalab.cluster.commands.cluster import COMMANDS, ForwardedCommands, call, parse_order
-from kafkalab.host.host_process import HOST_CALLS
+from kafkalab.lab.host_process import HOST_CALLS
 
 
 class Added:

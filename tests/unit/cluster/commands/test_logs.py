@@ -15,7 +15,7 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.levels import ReplicaKey
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.support.clients.administration import write
 
 pytestmark = pytest.mark.integration

@@ -24,7 +24,7 @@ from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.endpoints import Entrance
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.clusters.secured_listeners import AUTHORITY, HOST
 from tests.support.namespaces.network import running
 from tests.support.ports import free_port

@@ -31,7 +31,7 @@ from kafkalab.engine.security.jaas import LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.scram import ScramClient
 from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import to_pem
-from kafkalab.host.cluster import LocalCluster
+from kafkalab.lab.cluster import LocalCluster
 from tests.support.waiting import WAIT_S
 from tests.unit.cli.test_env_file import running
 from tests.unit.cluster.containers.test_compose import FILE, broker, planned, redpanda

@@ -14,7 +14,7 @@ from confluent_kafka.admin import AdminClient
 from kafkalab.cluster.containers.compose.cluster import read_compose
 from kafkalab.cluster.containers.compose.relays import Relay, Route
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.host.cluster import ClusterHost
+from kafkalab.lab.cluster import ClusterHost
 from tests.support.namespaces.isolation import isolated
 from tests.support.namespaces.network import ENGINE_HOST, LAYOUTS, Container, Layout, ProjectNetwork, running
 from tests.support.timeouts import expire_session

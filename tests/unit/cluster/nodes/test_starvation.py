@@ -9,7 +9,7 @@ import pytest
 from kafkalab.cluster.nodes.starvation import LOST_MAX_MS, RECOVERY_MS, StarvationDetector
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
-from kafkalab.host.remote_host import RemoteClusterHost
+from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.support.fakes.recording_sink import RecordingSink
 
 

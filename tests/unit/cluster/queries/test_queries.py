@@ -20,11 +20,11 @@ from kafkalab.cluster.processes.frames import encode_frame, read_frame
 from kafkalab.cluster.queries.serialization import arguments_type, convert_arguments, decode_result, encode, result_type
 from kafkalab.cluster.query import queries_of
 from kafkalab.cluster.runs.reports import RunReport
-from kafkalab.control.openapi import openapi_document
-from kafkalab.control.records import RecordRoutes
 from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.engine.telemetry.runs import OutputLine, Run
-from kafkalab.host.host_process import HOST_CALLS
+from kafkalab.lab.control.openapi import openapi_document
+from kafkalab.lab.control.records import RecordRoutes
+from kafkalab.lab.host_process import HOST_CALLS
 from tests.support.fakes.java import java_machine
 from tests.support.waiting import wait_for
 

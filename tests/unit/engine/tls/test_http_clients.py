@@ -21,10 +21,10 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.download import fetch_jars
 from kafkalab.cluster.java.jars import PinnedJar
 from kafkalab.cluster.java.rest import WorkerError
-from kafkalab.connect.rest import WorkerApi
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.tls.http_responses import retry_while_busy
 from kafkalab.engine.tls.identity_provider import read_url
+from kafkalab.lab.connect.rest import WorkerApi
 from kafkalab.records.formats.base import FormatError, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
 

@@ -10,9 +10,9 @@ from confluent_kafka import Producer
 
 from kafkalab import HostError, Lab
 from kafkalab.client.client import KafkaClient
-from kafkalab.control.text import result_text
 from kafkalab.engine.telemetry.drops import DroppedRecord, ExpiredWindow
 from kafkalab.engine.telemetry.streams import StreamsFacts
+from kafkalab.lab.control.text import result_text
 from kafkalab.records.formats import automatic
 from kafkalab.records.streams import changelog, wording
 from kafkalab.records.streams.reader import StoreReader

@@ -20,8 +20,8 @@ from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.server.applications.time_budget import TimeBudget
 from kafkalab.engine.server.applications.windows_table import owners_in
 from kafkalab.engine.telemetry.identity import UNRESOLVED_INSTANCE, ClientIdentity, library_name, recorded_name
-from kafkalab.workload.programs.presets import SAMPLE_ANALYTICS, SAMPLE_CONSUMERS, SAMPLE_PRODUCER
-from kafkalab.workload.programs.spec import ProgramSpec
+from kafkalab.lab.workload.programs.presets import SAMPLE_ANALYTICS, SAMPLE_CONSUMERS, SAMPLE_PRODUCER
+from kafkalab.lab.workload.programs.spec import ProgramSpec
 
 
 def search_as_on_windows(sockets, known_pids):
