@@ -8,7 +8,7 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
-from kafkalab.engine.common.blocked_imports import block_hypothesis
+from kafkalab.common.blocked_imports import block_hypothesis
 from kafkalab.tools.table import TOOLS, tool_of_program
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ def main() -> None:
     try:
         _dispatch()
     except ModuleNotFoundError as e:
-        from kafkalab.engine.common.missing_parts import explain_missing
+        from kafkalab.common.missing_parts import explain_missing
 
         sys.exit(f"kafkalab: {explain_missing(e)}")
 
@@ -36,7 +36,7 @@ def _dispatch() -> None:
     """Use the executable's name to decide which command to run. If the name does not identify a command, use the first argument."""
     block_hypothesis()
     if sys.platform == "darwin":
-        from kafkalab.engine.common.old_macos import too_old_for_engine
+        from kafkalab.common.old_macos import too_old_for_engine
 
         if (why := too_old_for_engine()) is not None:
             sys.exit(f"kafkalab: {why}")

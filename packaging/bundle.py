@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.old_macos import OLDEST_FOR_WINDOW
+from kafkalab.common.old_macos import OLDEST_FOR_WINDOW
 
 ROOT: Final = Path(__file__).resolve().parents[1]
 BUILD: Final = ROOT / "build" / "installers"

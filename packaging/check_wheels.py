@@ -17,7 +17,7 @@ from typing import Any, Final, NamedTuple
 import bundle
 from macos import thin
 
-from kafkalab.engine.common.old_macos import OLDEST_WITHOUT_WINDOW
+from kafkalab.common.old_macos import OLDEST_WITHOUT_WINDOW
 
 APP, HEADLESS = "kafkalab", "kafkalab-headless"
 PLATFORMS: Final = {

@@ -7,7 +7,7 @@ from typing import Final
 
 import lief
 
-from kafkalab.engine.common.mach_o import FAT_MAGICS
+from kafkalab.common.mach_o import FAT_MAGICS
 
 lief.logging.disable()
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
-from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.engine.protocol.codec import check_keys
 from tests.support.apache import apache_kafka
 from tests.support.ports import keep_clusters_in_own_ports

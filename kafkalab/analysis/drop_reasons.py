@@ -2,7 +2,7 @@
 
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry import drops
 
 

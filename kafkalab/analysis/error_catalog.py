@@ -6,8 +6,8 @@ The placeholder names come from ``engine/broker/error_numbers.py``.
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, RULE_NUMBER, GivenError, Number, is_routine_error
 

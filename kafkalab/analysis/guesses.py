@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.common.texts import Translatable, joined, translatable
+from kafkalab.common.texts import Translatable, joined, translatable
 
 _GUESS: Final = translatable("{guess}")
 

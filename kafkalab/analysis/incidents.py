@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from msgspec import Meta
 
 from kafkalab.analysis.stored_texts import rebuilt_text
-from kafkalab.engine.common.texts import Translatable
+from kafkalab.common.texts import Translatable
 from kafkalab.engine.telemetry.findings import Finding, Severity, SkippedRange, SkippedRecords
 
 Time = Annotated[float, Meta(ge=0, le=32_000_000_000_000)]

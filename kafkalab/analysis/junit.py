@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 from xml.etree import ElementTree
 
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 
 Outcome = Literal["passed", "failure", "error", "skipped"]
 

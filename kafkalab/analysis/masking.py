@@ -5,8 +5,8 @@ from functools import cache
 from operator import is_
 from typing import Any, Final, cast
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.texts import edited
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry.secret_marks import Printed, marked_values
 
 FREE_TEXT_FIELDS: Final = frozenset(

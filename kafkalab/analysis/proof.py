@@ -5,7 +5,7 @@ Two claims need proof separately: that an exception ended the process, and that 
 
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 
 MAY_BE_CAUSE: Final = translatable("It may be the cause.")

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.runs import KILL_NOTICES, KILLED_STATUS, Run, RunStateChanged
 
 RUNNING: Final = translatable("running")

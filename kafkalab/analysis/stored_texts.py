@@ -6,7 +6,7 @@ from contextlib import suppress
 from string import Formatter
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _SHORT_FORMAT: Final = re.compile(r"[<>^]?[-+]?\d{0,2}[,_]?(\.\d{1,2})?[a-z%]?")
 _FORMATTER: Final = Formatter()

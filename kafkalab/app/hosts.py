@@ -16,8 +16,8 @@ from kafkalab.cluster.errors import ClusterStartError, HostError
 from kafkalab.cluster.interface import ClusterProxy
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.processes.child_process import ChildProcess
-from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import ListenerReach
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey

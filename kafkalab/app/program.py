@@ -29,13 +29,13 @@ from kafkalab.app.session import Session
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.app_nap import opt_out_of_app_nap
 from kafkalab.cluster.processes.child_process import ChildProcess
-from kafkalab.cluster.processes.collector import collecting_rarely
-from kafkalab.cluster.processes.signals import end_signals
 from kafkalab.cluster.saved.entry import SavedCluster
 from kafkalab.cluster.saved.folders import with_stored_layout
 from kafkalab.cluster.saved.library import Library
+from kafkalab.common.processes.app_nap import opt_out_of_app_nap
+from kafkalab.common.processes.collector import collecting_rarely
+from kafkalab.common.processes.signals import end_signals
 from kafkalab.lab.control.discovery import lab_at, why_incompatible
 from kafkalab.lab.control.published import published_lab_at
 from kafkalab.lab.remote_host import start_host_process

@@ -11,7 +11,7 @@ from kafkalab.analysis.recording.recording import Recording
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import ForwardedCommands
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.recorded import recorded_registry
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.recording_feed import RecordingFeed

@@ -32,7 +32,7 @@ from kafkalab.cli.record_files import add_record_files
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file, with_recording
 from kafkalab.cli.run import run as run_command
 from kafkalab.cli.up import up
-from kafkalab.engine.common.missing_parts import require_window
+from kafkalab.common.missing_parts import require_window
 
 commands = typer.Typer(
     name="kafkalab",
@@ -99,8 +99,8 @@ def app(
 ) -> None:
     """Open the desktop app with the last cluster. If you set cluster options, the cluster is in --data-dir or your user data directory."""
     from kafkalab.cli.log_file import default_log_file, redirect_lost_stderr
-    from kafkalab.cluster.processes.login_shell import note_app_start
     from kafkalab.cluster.saved.library import default_data_dir
+    from kafkalab.common.processes.login_shell import note_app_start
 
     require_window()
     note_app_start()

@@ -16,9 +16,9 @@ from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_option
 from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, fail, prepare
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, check_record_file
 from kafkalab.cli.report_files import STANDARD_OUTPUT, JsonFile, JUnitFile, check_destinations, clear_reports, write_report
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.shell_lines import shell_line
-from kafkalab.engine.common.terminal_output import unescaped
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.shell_lines import shell_line
+from kafkalab.common.terminal_output import unescaped
 
 if TYPE_CHECKING:
     from kafkalab.testing.audit.faults import AnyFault
@@ -133,7 +133,7 @@ def audit(
         )
     check_record_file("audit", record)
     from kafkalab.cluster.options import RecordOptions
-    from kafkalab.cluster.processes.collector import collect_rarely
+    from kafkalab.common.processes.collector import collect_rarely
     from kafkalab.testing.audit.comparison import Expectation
     from kafkalab.testing.audit.faults import DEFAULT_FAULTS, FAULTS, faults_named, names_in
     from kafkalab.testing.audit.feed import parse_feeds
@@ -186,7 +186,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
     """Run the audit and return the exit status. The result for each fault is printed and added to the report."""
     from kafkalab.analysis.masking import masked
     from kafkalab.cluster.errors import HostError
-    from kafkalab.cluster.processes.signals import end_signals, handle_signals
+    from kafkalab.common.processes.signals import end_signals, handle_signals
     from kafkalab.runner.runner import cannot_run
     from kafkalab.testing.audit.auditor import audit_cases
     from kafkalab.testing.audit.instances import Interrupted

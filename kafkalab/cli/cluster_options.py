@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import typer
 
-from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.common.known_secrets import own_secrets
 
 if TYPE_CHECKING:
     from kafkalab.cluster.containers.compose.cluster import ComposeCluster

@@ -11,7 +11,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.escaping import EscapingGroup
 from kafkalab.cli.help_pages import OVERVIEW
 from kafkalab.cli.help_text import command_help, starts_cluster, usage
-from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.common.known_secrets import own_secrets
 from kafkalab.lab.control.guesses import SIMILARITY_MIN, advice_for, advice_for_option, command_line
 
 _ROOT_OPTIONS: Final = ("--version", "--help", "-h", "--")

@@ -34,12 +34,12 @@ from kafkalab.cluster.containers.docker.up import UpPlan, named_services
 from kafkalab.cluster.containers.docker.volumes import find_replaced_data
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.process_tree import ProcessTree
-from kafkalab.cluster.processes.signals import end_signals, handle_signals
+from kafkalab.common.endpoints import LOOPBACK
+from kafkalab.common.missing_parts import require_window
+from kafkalab.common.processes.process_tree import ProcessTree
+from kafkalab.common.processes.signals import end_signals, handle_signals
+from kafkalab.common.shell_lines import shell_line
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import LOOPBACK
-from kafkalab.engine.common.missing_parts import require_window
-from kafkalab.engine.common.shell_lines import shell_line
 from kafkalab.engine.server.applications.owners import is_process_alive
 
 SESSION_END_WAIT_S: Final = 60.0

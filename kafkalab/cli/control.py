@@ -18,7 +18,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.command_classes import OwnCommand
 from kafkalab.cli.exec import fail
 from kafkalab.cli.help_text import command_help, section
-from kafkalab.engine.common.help_layout import entry
+from kafkalab.common.help_layout import entry
 from kafkalab.lab.control.ctl_tasks import COMMON
 
 if TYPE_CHECKING:

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Annotated, Final
 import typer
 
 from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.terminal_output import unescaped
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.terminal_output import unescaped
+from kafkalab.common.texts import one_line
 
 if TYPE_CHECKING:
     from kafkalab.copy import CopyProgress, CopySide

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.cli.qt_libraries import PACKAGE_BY_LIBRARY, can_load_x11_plugin, missing_libraries
-from kafkalab.engine.common.old_macos import too_old_for_window
+from kafkalab.common.old_macos import too_old_for_window
 
 WAY_OUT: Final = "Start KafkaLab in a desktop session, or run a headless cluster: kafkalab {command}"
 

@@ -13,7 +13,7 @@ import typer
 from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.exec import fail
 from kafkalab.cli.help_pages import PAGES
-from kafkalab.engine.common.help_layout import entry
+from kafkalab.common.help_layout import entry
 from kafkalab.tools.table import TOOLS
 
 EXIT_FAILED: Final = 1
@@ -28,7 +28,7 @@ def docs(
     prints: Annotated[bool, typer.Option("--print", help="Print the page, even if there is a display.")] = False,
 ) -> None:
     """Open the manual. Without a display, or in a pipe, print the page as Markdown."""
-    from kafkalab.engine.common.resources import manual_dir
+    from kafkalab.common.resources import manual_dir
 
     folder = manual_dir()
     if folder is None:
@@ -47,7 +47,7 @@ def docs(
 
 def find_pages(topic: str, texts: Mapping[str, str]) -> list[str]:
     """Return the page that a topic names, or else the pages that mention it most often."""
-    from kafkalab.engine.common.manual_pages import current_place
+    from kafkalab.common.manual_pages import current_place
 
     topic = topic.lower().partition("#")[0].removesuffix(".md").strip()
     name = "-".join(topic.split())

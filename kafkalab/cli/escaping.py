@@ -7,7 +7,7 @@ from typing import Any
 
 from typer.core import TyperGroup
 
-from kafkalab.engine.common.terminal_output import escape_output
+from kafkalab.common.terminal_output import escape_output
 
 
 class EscapingGroup(TyperGroup):

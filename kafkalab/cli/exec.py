@@ -11,7 +11,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
 from kafkalab.cli.recording import RecordContents, RecordFile, RecordOutput, with_recording
-from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.common.known_secrets import own_secrets
 
 if TYPE_CHECKING:
     from kafkalab.cluster.options import ClusterOptions
@@ -63,7 +63,7 @@ def execute(
     @EmbeddedKafka and Testcontainers start their own broker. Remove them from a test, and connect it to KAFKA_BOOTSTRAP_SERVERS instead.
     """
     from kafkalab.cluster.errors import HostError
-    from kafkalab.cluster.processes.collector import collect_rarely
+    from kafkalab.common.processes.collector import collect_rarely
 
     options, templates = prepare("exec", given, command, env, brokers=1, controllers=1)
     if opens_app and options.control is None:
@@ -96,7 +96,7 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
     :param defaults: the values for omitted options.
     """
     from kafkalab.cluster.plan.listeners import LISTENERS
-    from kafkalab.cluster.processes.log_format import log_to_stderr
+    from kafkalab.common.processes.log_format import log_to_stderr
     from kafkalab.testing.defaults import TEST_SETTINGS
 
     log_to_stderr(f"kafkalab {name}: %(message)s")
@@ -111,7 +111,7 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
 
 def check_command(name: str, command: list[str], env: list[str] | None) -> dict[str, str]:
     """Return the environment variable templates. Exit if one is invalid, or if the command does not exist."""
-    from kafkalab.cluster.processes.executables import find_executable
+    from kafkalab.common.processes.executables import find_executable
     from kafkalab.testing.environment import parse_variables
 
     try:

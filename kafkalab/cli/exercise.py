@@ -10,7 +10,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.exec import EXIT_NO_CLUSTER, fail
 from kafkalab.cli.report_files import STANDARD_OUTPUT, JsonFile, JUnitFile, check_destinations, clear_reports, write_report
 from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
-from kafkalab.engine.common.shell_lines import shell_line
+from kafkalab.common.shell_lines import shell_line
 
 if TYPE_CHECKING:
     from kafkalab.exercises.exercise import Exercise

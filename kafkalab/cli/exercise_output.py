@@ -10,8 +10,8 @@ import typer
 
 from kafkalab.analysis.junit import printable_lines
 from kafkalab.analysis.masking import masked
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.shell_lines import shell_line
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.shell_lines import shell_line
 from kafkalab.exercises.exercise import BUILT_IN, Exercise
 from kafkalab.exercises.results import CaseResult, CheckResult, Failure
 

@@ -7,7 +7,7 @@ import typer
 from kafkalab.cli.command_classes import reject_command
 from kafkalab.cli.help_pages import OVERVIEW
 from kafkalab.cli.help_text import section, summary_of
-from kafkalab.engine.common.help_layout import entry, paragraph
+from kafkalab.common.help_layout import entry, paragraph
 from kafkalab.tools.table import TOOLS
 
 TOOL_EXAMPLES: Final = (

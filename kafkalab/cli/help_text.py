@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from kafkalab.cli.help_pages import OPTION_GROUPS, PAGES, HelpPage
-from kafkalab.engine.common.help_layout import entry, paragraph
+from kafkalab.common.help_layout import entry, paragraph
 
 
 def command_help(name: str, command: Any, *, commands_section: str = "") -> str:

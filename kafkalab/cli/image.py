@@ -23,10 +23,10 @@ from kafkalab.cluster.plan.ensemble import FIRST_ZOOKEEPER_ID
 from kafkalab.cluster.plan.layout import FIRST_CONTROLLER_ID
 from kafkalab.cluster.plan.nodes import NodeOptions, unused_ids
 from kafkalab.cluster.plan.settings import node_settings
-from kafkalab.cluster.processes.log_format import log_to_stderr
+from kafkalab.common.endpoints import LOCALHOST, LOOPBACK
+from kafkalab.common.processes.log_format import log_to_stderr
+from kafkalab.common.terminal_output import escape_output
 from kafkalab.engine.common.config import ConfigError, Property
-from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
-from kafkalab.engine.common.terminal_output import escape_output
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.tools.servers.foreground import log_started
 

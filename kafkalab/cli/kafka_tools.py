@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from kafkalab.engine.common.terminal_output import unescaped
+from kafkalab.common.terminal_output import unescaped
 from kafkalab.tools.table import TOOLS
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 
 if TYPE_CHECKING:
     from kafkalab.lessons.catalogue import LessonEntry

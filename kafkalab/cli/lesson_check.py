@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from kafkalab.cli.lesson_terminal import LessonPrinter
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 from kafkalab.lessons.catalogue import LessonEntry, original_of
 from kafkalab.lessons.check import proofs
 from kafkalab.lessons.errors import LessonError

@@ -11,8 +11,8 @@ from contextlib import closing, suppress
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.text_files import input_lines
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.text_files import input_lines
+from kafkalab.common.texts import one_line
 from kafkalab.lab.control.guesses import command_line
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.equivalents import ORDER_COMMENT

@@ -5,7 +5,7 @@ from typing import Annotated, Final
 
 import typer
 
-from kafkalab.cluster.processes.log_format import log_to_stderr
+from kafkalab.common.processes.log_format import log_to_stderr
 
 LOG_LEVELS: Final = ("debug", "info", "warning", "error")
 

@@ -9,7 +9,7 @@ from typing import Annotated, Final
 import typer
 
 from kafkalab.cli.imports import long_lived_imports
-from kafkalab.engine.common.missing_parts import require_window
+from kafkalab.common.missing_parts import require_window
 
 EXIT_FAILED: Final = 1
 ROUNDING_MS: Final = 1.0
@@ -50,7 +50,7 @@ def open_file(
     from kafkalab.analysis.recording.file import RecordingError, open_recording
     from kafkalab.cli.display import no_display, no_qt
     from kafkalab.cli.log_file import default_log_file, redirect_lost_stderr
-    from kafkalab.cluster.processes.login_shell import note_app_start
+    from kafkalab.common.processes.login_shell import note_app_start
 
     require_window()
     note_app_start()

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable
 from kafkalab.cluster.commands.cluster import parse_order
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.rule_control import AddedRule
-from kafkalab.engine.common.text_files import input_lines
+from kafkalab.common.text_files import input_lines
 from kafkalab.lab.cluster import LocalCluster
 
 

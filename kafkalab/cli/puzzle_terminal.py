@@ -6,8 +6,8 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from kafkalab.cli.lesson_terminal import QUIT, LessonPrinter, Say
+from kafkalab.common.text_files import input_lines
 from kafkalab.engine.capture.field_nodes import FieldNode
-from kafkalab.engine.common.text_files import input_lines
 from kafkalab.lessons.progress import LessonProgress
 from kafkalab.puzzles import cards
 from kafkalab.puzzles.catalogue import number_of, puzzle_after

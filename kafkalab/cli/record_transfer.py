@@ -21,11 +21,11 @@ from kafkalab.client.security import ClientSecurity
 from kafkalab.client.transport import CANCELLED
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.saved.library import bootstrap_address
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.terminal_output import write_utf8
+from kafkalab.common.texts import counted
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.terminal_output import write_utf8
-from kafkalab.engine.common.texts import counted
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.fit import TopicFit

@@ -10,7 +10,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.exec import fail
-from kafkalab.engine.common.terminal_output import write_utf8
+from kafkalab.common.terminal_output import write_utf8
 
 HEAD_BYTES: Final = 200
 STANDARD_OUTPUT: Final = Path("-")

@@ -67,7 +67,7 @@ def run(
     it. When the command exits, a summary of its applications is printed to stderr.
     """
     from kafkalab.cluster.errors import HostError
-    from kafkalab.cluster.processes.log_format import log_to_stderr
+    from kafkalab.common.processes.log_format import log_to_stderr
 
     log_to_stderr("kafkalab run: %(message)s")
     try:

@@ -22,9 +22,9 @@ from kafkalab.client.login import ADMIN, CODE_LINES, USERS, language_title, lang
 from kafkalab.cluster.errors import ClusterStartError, HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.listeners import OWN_TLS_LISTENER
-from kafkalab.cluster.processes.collector import collect_rarely
-from kafkalab.cluster.processes.session_end import handle_session_end
-from kafkalab.cluster.processes.signals import end_signals, handle_signals
+from kafkalab.common.processes.collector import collect_rarely
+from kafkalab.common.processes.session_end import handle_session_end
+from kafkalab.common.processes.signals import end_signals, handle_signals
 from kafkalab.lab.cluster import ClusterHost
 
 if TYPE_CHECKING:

@@ -20,10 +20,10 @@ from kafkalab.cluster.loggers import SILENT, set_cluster_log_level, silent_clust
 from kafkalab.cluster.plan.ensemble import EnsembleOptions
 from kafkalab.cluster.plan.layout import roles_of_nodes
 from kafkalab.cluster.plan.settings import ensemble_settings, node_settings
-from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.common.processes.collector import collect_rarely
+from kafkalab.common.texts import counted
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
-from kafkalab.engine.common.texts import counted
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
 from kafkalab.simulator.faults.nemesis import KINDS
 from kafkalab.simulator.faults.wide import WIDE_KINDS

@@ -9,7 +9,7 @@ from kafkalab.cli.app_start import open_app
 from kafkalab.cli.cluster_options import EXIT_USAGE, NOTHING_GIVEN, Given, read_options, takes_cluster_options
 from kafkalab.cli.exec import EXIT_NO_CLUSTER, fail
 from kafkalab.cli.imports import long_lived_imports
-from kafkalab.engine.common.missing_parts import require_window
+from kafkalab.common.missing_parts import require_window
 
 if TYPE_CHECKING:
     from kafkalab.cluster.options import ClusterOptions
@@ -32,10 +32,10 @@ def up(
     cluster address is passed in KAFKA_BOOTSTRAP_SERVERS. Records and offsets are kept for the next start, outside the project.
     """
     from kafkalab.cluster.errors import HostError
-    from kafkalab.cluster.processes.log_format import log_to_stderr
     from kafkalab.cluster.project.default_ports import DefaultPorts
     from kafkalab.cluster.project.environment import cluster_port, environment_notices
     from kafkalab.cluster.project.procfile import ProjectStart, read_procfile
+    from kafkalab.common.processes.log_format import log_to_stderr
 
     log_to_stderr("kafkalab up: %(message)s")
     if not is_headless:

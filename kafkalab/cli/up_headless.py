@@ -15,15 +15,15 @@ from kafkalab.cluster.data_dir.json_file import UnusableFile
 from kafkalab.cluster.data_dir.output_files import folder_in, keep_output
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.session_end import handle_session_end
-from kafkalab.cluster.processes.shell import shell_command
-from kafkalab.cluster.processes.signals import end_signals, handle_signals
 from kafkalab.cluster.project.default_ports import DefaultPorts
 from kafkalab.cluster.project.environment import service_environment
 from kafkalab.cluster.project.procfile import RELEASE, Procfile, Service
 from kafkalab.cluster.runs.environment import without_terminal
 from kafkalab.cluster.saved.preferences import is_output_wanted
-from kafkalab.engine.common.terminal_output import unescaped
+from kafkalab.common.processes.session_end import handle_session_end
+from kafkalab.common.processes.shell import shell_command
+from kafkalab.common.processes.signals import end_signals, handle_signals
+from kafkalab.common.terminal_output import unescaped
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.console import Console
 from kafkalab.runner.locale_coercion import without_coerced_locale

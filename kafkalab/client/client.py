@@ -25,10 +25,10 @@ from kafkalab.client.metadata import ClusterMetadata, PartitionMetadata, TopicMe
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.client.throttles import OnThrottle, Throttles
 from kafkalab.client.transport import CANCELLED, SlowToAccept
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
 

@@ -15,9 +15,9 @@ from kafkalab.client.tally import RequestTally
 from kafkalab.client.throttles import Throttles
 from kafkalab.client.tls_failures import describe_tls_failure
 from kafkalab.client.transport import Transport
-from kafkalab.engine.common.endpoints import Address, address_text
+from kafkalab.common.endpoints import Address, address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.codec import Body, DecodeError, decode_response, encode_request, read_response_header
 from kafkalab.engine.protocol.messages import BodyT, DecodedT

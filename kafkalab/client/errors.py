@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.common.texts import joined
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined
 
 NO_SUCH_TOPIC: Final = (Errors.UNKNOWN_TOPIC_OR_PARTITION,)
 """This error is retriable when it comes from a broker with stale metadata, but not when it comes from the active controller."""

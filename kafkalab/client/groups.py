@@ -13,9 +13,9 @@ from kafkalab.client.group_descriptions import describe_group
 from kafkalab.client.metadata import by_topic
 from kafkalab.client.partition_requests import HasErrorCode, by_partition, checked
 from kafkalab.client.share_offsets import NO_START_OFFSET, alter_start_offsets, describe_start_offsets, is_share_group
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:

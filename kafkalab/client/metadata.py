@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.client.errors import ClientError
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import MetadataResponse

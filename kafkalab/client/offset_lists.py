@@ -4,8 +4,8 @@ import csv
 import re
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 _ENTRY: Final = re.compile(r"([\w.-]+),(\d{1,9}),(\d{1,18})", re.ASCII)
 

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 from kafkalab.client.errors import ClientError
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 Plan = Mapping[TopicPartition, Sequence[int]]
 """The ids of the brokers that host each partition's replicas, with the preferred leader first."""

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, VoterError
 from kafkalab.client.partition_requests import checked
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Address
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, Address
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import METADATA_TOPIC
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 

@@ -9,9 +9,9 @@ from kafkalab.client.errors import NO_SUCH_TOPIC, BrokerError, ClientError
 from kafkalab.client.metadata import by_topic
 from kafkalab.client.partition_requests import by_partition, checked, error_of
 from kafkalab.client.placement import Plan, balance
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.client.groups import Committed, positions
 from kafkalab.client.offsets import list_offsets, log_ranges, partitions_of
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 
 class Target(NamedTuple):

@@ -6,9 +6,9 @@ from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple
 
 from kafkalab.client.errors import AuthenticationFailed
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import Body
 from kafkalab.engine.security.failures import HandshakeError

@@ -4,7 +4,7 @@ import threading
 from collections.abc import Collection
 from typing import Final
 
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 
 _lock: Final = threading.Lock()
 _open: Final[set[RequestTally]] = set()

@@ -10,8 +10,8 @@ from collections.abc import Callable
 
 from kafkalab.client.errors import Cancelled, Throttled
 from kafkalab.client.transport import CANCEL_POLL_S, CANCELLED
-from kafkalab.engine.common.endpoints import Address, address_text
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import Address, address_text
+from kafkalab.common.texts import translatable
 
 OnThrottle = Callable[[Throttled], object]
 

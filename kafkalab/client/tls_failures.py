@@ -3,7 +3,7 @@
 import ssl
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _WRONG_HOST: Final = translatable(
     "The certificate presented by {address} does not match the host name. Connect using a name listed in the certificate."

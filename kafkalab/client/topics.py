@@ -9,9 +9,9 @@ from kafkalab.client.errors import NO_SUCH_TOPIC, BrokerError, ClientError, chec
 from kafkalab.client.metadata import by_topic
 from kafkalab.client.offsets import log_ranges
 from kafkalab.client.partition_requests import Outcomes, ask_leaders, checked
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.bodies import produce_body
 

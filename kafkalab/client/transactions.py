@@ -8,9 +8,9 @@ from kafkalab.client.coordinators import ask_all_coordinators, ask_coordinator
 from kafkalab.client.errors import BrokerError, ClientError
 from kafkalab.client.metadata import by_topic
 from kafkalab.client.partition_requests import ask_leaders, by_partition, checked
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 if TYPE_CHECKING:

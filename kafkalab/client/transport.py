@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.loopback import fail_at_first_refusal
-from kafkalab.engine.common.endpoints import Address, is_loopback
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import Address, is_loopback
+from kafkalab.common.texts import translatable
 
 CANCEL_POLL_S: Final = 0.05
 CANCELLED: Final = translatable("The request was canceled.")

@@ -16,8 +16,8 @@ from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.cluster.errors import HostError, RequestRejected, TaskFailed
 from kafkalab.cluster.moves import ReplicaMoves
 from kafkalab.cluster.temporary_configs import TemporaryConfigs
-from kafkalab.engine.common.endpoints import Address
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.endpoints import Address
+from kafkalab.common.texts import joined, translatable
 
 CLIENT_ID: Final = "kafkalab-host"
 POLL_S: Final = 0.02

@@ -4,7 +4,7 @@ from types import UnionType
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 SHOWN_MAX: Final = 80
 _EXPECTED: Final = translatable("{name} must be of type {kind}, not {value}.")

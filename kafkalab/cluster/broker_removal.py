@@ -16,9 +16,9 @@ from kafkalab.cluster.evacuation import Levels, partitions_on, plan_evacuation
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left
 from kafkalab.cluster.plan.layout import BROKER
 from kafkalab.cluster.snapshot import active_controller
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.metadata_mode import MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey

@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.ports import PORT_MAX
-from kafkalab.engine.common.endpoints import LOCALHOST
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import LOCALHOST
+from kafkalab.common.texts import translatable
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

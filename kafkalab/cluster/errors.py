@@ -4,8 +4,8 @@ import sys
 from collections.abc import Mapping
 from typing import Self
 
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 
 
 class HostError(Exception):

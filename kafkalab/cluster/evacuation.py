@@ -4,8 +4,8 @@ from collections.abc import Collection, Mapping
 
 from kafkalab.client.placement import Plan, Spread
 from kafkalab.cluster.errors import HostError
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, PartitionKey, PartitionLevel
 from kafkalab.engine.telemetry.view import LevelView
 

@@ -19,9 +19,9 @@ from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.cluster.kept_topics import find_kept_topics
 from kafkalab.cluster.overrides_file import Owner
 from kafkalab.cluster.plan.layout import BROKER
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey
 

@@ -10,8 +10,8 @@ from kafkalab.analysis.applications.lag import partition_lag
 from kafkalab.analysis.offset_lag import offset_lag
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot, PartitionSnapshot
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.cells import Cells
 
 ReadRecords = Callable[[int, str, int, int, int], Cells]

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Self
 
 from kafkalab.client.security import ClusterAccess
-from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.common.endpoints import ListenerReach
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,7 +6,14 @@ from contextlib import contextmanager
 from typing import Final
 
 SILENT: Final = logging.CRITICAL + 1
-_LOGGERS: Final = ("kafkalab.engine", "kafkalab.analysis", "kafkalab.cluster", "kafkalab.lab.api", "kafkalab.lab.remote_host")
+_LOGGERS: Final = (
+    "kafkalab.common.processes",
+    "kafkalab.engine",
+    "kafkalab.analysis",
+    "kafkalab.cluster",
+    "kafkalab.lab.api",
+    "kafkalab.lab.remote_host",
+)
 
 
 def set_cluster_log_level(level: int) -> None:

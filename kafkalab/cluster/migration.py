@@ -17,8 +17,8 @@ from kafkalab.cluster.health import why_never_ready, why_unhealthy
 from kafkalab.cluster.nodes.node_supervisor import DOWN, NodeSupervisor, wall_ms
 from kafkalab.cluster.plan.layout import ClusterPlan, listed, remembered_plan, replanned, with_changed_nodes
 from kafkalab.cluster.snapshot import active_controller
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey

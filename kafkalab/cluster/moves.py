@@ -26,8 +26,8 @@ from kafkalab.client.reassignments import (
 )
 from kafkalab.cluster.overrides_file import Owner
 from kafkalab.cluster.temporary_configs import TemporaryConfigs
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 WAIT_INTERVAL_S: Final = 0.1
 WATCH_INTERVAL_S: Final = 0.5

@@ -18,9 +18,9 @@ from kafkalab.cluster.plan.listeners import ListenerPlans, checked_host, plan_li
 from kafkalab.cluster.plan.nodes import NodeOptions
 from kafkalab.cluster.plan.relay import RelaySetup
 from kafkalab.cluster.secure.folder import is_marked_secure
+from kafkalab.common.endpoints import LOCALHOST
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.providers import fill_variables
-from kafkalab.engine.common.endpoints import LOCALHOST
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.names import UnknownName
 from kafkalab.engine.protocol.releases import release_named
 

@@ -16,8 +16,8 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import RecordOptions
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan
 from kafkalab.cluster.queries.findings import ClientFindings
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.recorded import CommandGiven
 from kafkalab.engine.telemetry.ring import Cursor

@@ -11,7 +11,7 @@ from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, RunState
 from kafkalab.cluster.plan.layout import CONTROLLER
 from kafkalab.cluster.processes.child_process import ChildEnded
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Lifetime

@@ -12,8 +12,8 @@ from itertools import chain
 from typing import Final, NamedTuple
 
 from kafkalab.client.errors import ClientError
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import (
     CODEC_MASK,
     HEADER_BYTES,

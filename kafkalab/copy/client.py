@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, Final, cast
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.security import ClientSecurity
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
 

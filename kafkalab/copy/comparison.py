@@ -12,10 +12,10 @@ from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field
 
+from kafkalab.common.texts import translatable
 from kafkalab.copy.batches import ReadBatch, committed, read_batches
 from kafkalab.copy.sides import SOURCE, TARGET, CopyError, at
 from kafkalab.copy.transfer import PartitionTransfer
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import SEQUENCE_MAX
 from kafkalab.records.record import TransactionStatus
 

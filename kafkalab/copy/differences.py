@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final, NamedTuple
 
+from kafkalab.common.texts import translatable
 from kafkalab.copy.batches import read_batches
 from kafkalab.copy.comparison import PartitionComparison
 from kafkalab.copy.plan import CopiedTopic
 from kafkalab.copy.sides import SOURCE, TARGET, at
 from kafkalab.copy.transfer import PartitionTransfer
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import read_varint
 from kafkalab.records.reading.logs import Logs
 from kafkalab.records.record import TransactionStatus

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from uuid import UUID
 
 from kafkalab.client.groups import Committed
+from kafkalab.common.texts import joined, translatable
 from kafkalab.copy.bookmarks import Bookmark
 from kafkalab.copy.sides import CopySide
 from kafkalab.engine.common.acls import Acl
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.registry.entries import Version
 
 

@@ -14,6 +14,7 @@ from kafkalab.client.group_descriptions import list_groups
 from kafkalab.client.groups import Committed, committed_offsets
 from kafkalab.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.client.offsets import LATEST, list_offsets, log_ranges
+from kafkalab.common.texts import translatable
 from kafkalab.copy.batches import committed, read_batches
 from kafkalab.copy.bookmarks import FORMAT, GROUP_PREFIX, Bookmark, parse_bookmarks, stored_format
 from kafkalab.copy.client import CopyClient
@@ -26,7 +27,6 @@ from kafkalab.copy.topic_configs import CLEANUP_POLICY, RETENTION_MS, ConfigPlan
 from kafkalab.engine.common.acls import Acl, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.logs import TIMEOUT_S, FetchedLogs, Logs
 
 CONTACT_TIMEOUT_S: Final = 2.0

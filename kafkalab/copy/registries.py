@@ -9,8 +9,8 @@ import msgspec
 
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.transport import CANCELLED
+from kafkalab.common.texts import joined, translatable
 from kafkalab.copy.sides import CopyError
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
 from kafkalab.registry.entries import LATEST, Content, Version, without_nulls

@@ -20,6 +20,7 @@ from kafkalab.client.offsets import log_ranges
 from kafkalab.client.partition_requests import checked
 from kafkalab.client.topics import create_topic, retry_on_new
 from kafkalab.client.transport import CANCELLED
+from kafkalab.common.texts import joined, translatable
 from kafkalab.copy.bookmarks import Bookmark, load_bookmarks, save_bookmarks
 from kafkalab.copy.client import CopyClient
 from kafkalab.copy.comparison import PartitionComparison, SidesDiffer
@@ -31,7 +32,6 @@ from kafkalab.copy.topic_configs import ANY_TIMESTAMP, REJECTIONS, TIMESTAMP_TYP
 from kafkalab.copy.transfer import PartitionTransfer
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.records.reading.logs import TIMEOUT_S, FetchedLogs
 

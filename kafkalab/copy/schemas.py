@@ -13,6 +13,7 @@ from uuid import UUID
 
 from kafkalab.analysis.schema_ids import PARTS, SchemaId, schema_id_in, subject_of
 from kafkalab.client.errors import Cancelled, ClientError
+from kafkalab.common.texts import translatable
 from kafkalab.copy.batches import ReadBatch, committed, fetch_batches, read_batches
 from kafkalab.copy.client import CopyClient
 from kafkalab.copy.plan import CopyPlan, CopyProgress
@@ -21,7 +22,6 @@ from kafkalab.copy.sides import SOURCE, TARGET, CopyError, at
 from kafkalab.copy.subjects import LIST_IS_CUT, find_subjects, left_behind, subjects_of
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import Record, records_of
 from kafkalab.records.reading.batches import why_unreadable
 from kafkalab.records.reading.logs import FetchedLogs, OutOfRange, PartitionUnavailable

@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterable
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.schema_ids import PARTS, subject_of
+from kafkalab.common.texts import joined, translatable
 from kafkalab.copy.registries import CopyRegistry
 from kafkalab.copy.sides import CopyError
-from kafkalab.engine.common.texts import joined, translatable
 
 NAMES_SHOWN_MAX: Final = 40
 CUT_LIST_LENGTH: Final = 1_000

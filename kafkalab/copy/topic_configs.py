@@ -10,12 +10,12 @@ from kafkalab.client.configs import Setting, broker_value, describe_broker_defau
 from kafkalab.client.errors import BrokerError
 from kafkalab.client.partition_requests import checked
 from kafkalab.client.topics import creation_request
+from kafkalab.common.texts import translatable
 from kafkalab.copy.bookmarks import Bookmark
 from kafkalab.copy.plan import CopiedTopic, CopyOptions, config_text
 from kafkalab.copy.sides import CopyError
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS, TOPIC_SYNONYMS
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.config import LONG_MAX
 from kafkalab.engine.protocol.apis import ApiKey
 

@@ -16,12 +16,12 @@ from typing import Final
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed
 from kafkalab.client.offsets import LATEST, list_offsets
+from kafkalab.common.texts import translatable
 from kafkalab.copy.batches import SHORTER, OutgoingBatch, committed, fetch_batches, merge_batches, pack_batches, read_batches, start_after
 from kafkalab.copy.bookmarks import Bookmark, save_bookmarks
 from kafkalab.copy.sides import SOURCE, TARGET, at
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.bodies import produce_body
 from kafkalab.records.reading.logs import Logs, OutOfRange

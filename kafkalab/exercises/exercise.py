@@ -9,8 +9,8 @@ from typing import Final
 
 import msgspec
 
-from kafkalab.engine.common.resources import resources_dir
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.resources import resources_dir
+from kafkalab.common.texts import translatable
 from kafkalab.exercises.spec import CONSUMER_FAULTS, FORMAT, HOLDING_FAULTS, ExerciseSpec
 from kafkalab.lessons.catalogue import course
 from kafkalab.lessons.errors import LessonError, at_line, unknown_word

@@ -6,7 +6,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.runtimes import is_java_source, maven_project
 from kafkalab.lessons.errors import LessonError

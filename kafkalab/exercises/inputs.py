@@ -6,7 +6,7 @@ from typing import Any, Final, NamedTuple
 
 import jmespath
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.exercises.spec import ExerciseSpec
 from kafkalab.records.formats import FormatError
 from kafkalab.records.writing.templates import Template, Turn

@@ -10,7 +10,7 @@ from typing import Final
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.results import CheckResult
 

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from kafkalab.analysis.junit import JUnitCase, Outcome, junit_xml
 from kafkalab.analysis.masking import masked
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.exercises.results import CaseResult, CaseState, CheckResult, Failure
 
 JSON_FORMAT: Final = 1

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import CodeLocation
 
 CaseState = Literal["pending", "running", "passed", "failed", "skipped"]

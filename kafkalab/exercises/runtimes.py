@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from kafkalab.cluster.errors import JarsMissing, JavaMissing
 from kafkalab.cluster.java.jars import PinnedJar, megabytes_of, pinned_jars
 from kafkalab.cluster.java.runtime import VERSION_MIN, find_java, short_run_output
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaKind
 
 _ONLY_FOR_STREAMS: Final = (":kafka-streams", ":rocksdbjni:")

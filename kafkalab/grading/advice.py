@@ -3,7 +3,7 @@
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, KAFKAJS
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 CONFLUENT_PYTHON: Final = "confluent-kafka-python"
 """The software name of Python's wrapper of librdkafka. The other wrappers share its configs, but not its functions."""

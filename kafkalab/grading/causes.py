@@ -6,7 +6,7 @@ A fix is named only if the requests prove the mistake. Otherwise, the cause is t
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.engine.common.texts import joined, one_line, translatable
+from kafkalab.common.texts import joined, one_line, translatable
 from kafkalab.exercises.inputs import InputRecord
 from kafkalab.exercises.results import Cause
 from kafkalab.grading.comparison import Written

@@ -13,8 +13,8 @@ from kafkalab.analysis.recording.file import SUFFIX, is_recording
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.texts import translatable
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.inputs import InputRecord, generate_input
 from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure

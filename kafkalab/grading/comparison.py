@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.texts import one_line, translatable
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.exercises.inputs import InputRecord, parse_object
 from kafkalab.exercises.results import Cause, Mark
 from kafkalab.exercises.spec import OutputSpec

@@ -14,7 +14,7 @@ from kafkalab.client.groups import remove_members
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.rule_control import AddedRule
 from kafkalab.cluster.snapshot import GroupMemberSnapshot
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.rules import HeldRequest
 from kafkalab.engine.telemetry.running_clock import running_ms, running_s
 from kafkalab.exercises.spec import FaultName

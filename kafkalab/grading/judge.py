@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.exercises.inputs import InputRecord
 from kafkalab.exercises.results import Cause, Failure, FailureKind, Mark, MarkedRecord
 from kafkalab.grading import causes, program_errors

@@ -1,7 +1,7 @@
 """Voids a run during which the machine was overloaded or asleep. The faults and the time limits assume that the program gets CPU time."""
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
 from kafkalab.engine.telemetry.sleep import ComputerSlept
 from kafkalab.engine.telemetry.starvation import StarvationBegan

@@ -5,7 +5,7 @@ from typing import Final
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.final_errors import LINES_MAX, final_error
 from kafkalab.cluster.runs.limits import shortened
-from kafkalab.engine.common.texts import joined, one_line, translatable
+from kafkalab.common.texts import joined, one_line, translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.exercises.results import Cause, Failure

@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.exercises.inputs import InputRecord
 from kafkalab.grading.history import Commit, Exit, Write
 from kafkalab.grading.observation import Observation

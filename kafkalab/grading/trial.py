@@ -12,7 +12,7 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.client.groups import committed_offsets
 from kafkalab.client.offsets import partitions_of
 from kafkalab.client.transactions import fence_producer
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.grading.advice import CONFLUENT_PYTHON

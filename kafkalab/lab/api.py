@@ -13,7 +13,7 @@ from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions, Isolation, RecordOptions
 from kafkalab.cluster.queries.state import READY_TIMEOUT_S
-from kafkalab.engine.common.texts import one_line, translatable
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
 from kafkalab.lab.cluster import LocalCluster
 

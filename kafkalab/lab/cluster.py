@@ -18,9 +18,9 @@ from kafkalab.cluster.plan.layout import (
     ClusterPlan,
 )
 from kafkalab.cluster.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
-from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.texts import edited, translatable
+from kafkalab.common.endpoints import ListenerReach
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.texts import edited, translatable
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.rules import Rule

@@ -15,9 +15,9 @@ from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.cluster.host_facts import HostFacts
 from kafkalab.cluster.interface import QUERIES
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import ParentLink, parent_link
+from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.engine.server.memory import share_arenas
 from kafkalab.lab.cluster import ClusterHost
 

@@ -20,8 +20,8 @@ from kafkalab.cluster.interface import ClusterProxy
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
 from kafkalab.cluster.snapshot import keys_of_host
-from kafkalab.engine.common.endpoints import ListenerReach
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import ListenerReach
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey

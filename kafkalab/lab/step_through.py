@@ -9,8 +9,8 @@ from kafkalab.analysis.stepping.wording import SHARE_REFUSAL
 from kafkalab.cluster.commands.stepping import PreviousOffsets
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.interface import ClusterInterface
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.hub import TelemetryHub

@@ -8,8 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.common.resources import resources_dir
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.resources import resources_dir
+from kafkalab.common.texts import translatable
 from kafkalab.lessons.errors import LessonError, unknown_word
 from kafkalab.lessons.outline import is_in_its_folder, read_outline, translation_of
 from kafkalab.lessons.syllabus import COURSE, MINUTES_DEFAULT

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.lesson import Lesson, Surprise, WrongSolution
 from kafkalab.lessons.play import LOOK_INTERVAL_S, WAIT_TIMEOUT_S, LessonPlay

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.quantities import QUANTITIES
 from kafkalab.lessons.readings import NONE, LessonReading, Names, Phrase, Situation, as_number, as_text, read_reading

@@ -13,7 +13,7 @@ from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import setting_text
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import NodeSnapshot
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, LogDirectoryFailed, NodeCrashed, SettingsChanged, TopicDeleted
 from kafkalab.engine.telemetry.levels import ClockKey, LinksKey, RulesKey
 from kafkalab.lab.workload.orders import ClientCommands

@@ -8,7 +8,7 @@ from typing import Final
 from kafkalab.client import tool_lines
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import COMMANDS
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 from kafkalab.lessons.client_code import ClientCode, client_code
 from kafkalab.lessons.java_orders import FILE_ORDERS
 from kafkalab.lessons.orders import CommandOrder, LessonOrder

@@ -8,7 +8,7 @@ from typing import Annotated, Final
 
 from kafkalab.cluster.command import NONE_WORD, Call, command, commands_of
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaKind, JavaProgramKey
 from kafkalab.lessons.facts import Facts
 

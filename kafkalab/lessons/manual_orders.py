@@ -5,7 +5,7 @@ from typing import Final
 
 from kafkalab.cluster.command import command, commands_of
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.running_clock import running_s
 from kafkalab.lab.workload.orders import LOOK_INTERVAL_S, ClientCommands
 from kafkalab.lab.workload.programs.program import ClientProgram

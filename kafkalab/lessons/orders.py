@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.cluster.command import Call, Kind
 from kafkalab.cluster.commands.cluster import COMMANDS
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.workload.orders import CLIENT_ORDERS, validate_client_command
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word

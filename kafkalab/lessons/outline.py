@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.text_files import encoding_of
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.text_files import encoding_of
+from kafkalab.common.texts import translatable
 from kafkalab.lessons.errors import LessonError
 
 FILE_BYTES_MAX: Final = 256 * 1024

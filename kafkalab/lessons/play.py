@@ -16,8 +16,8 @@ from typing import Any, Final
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lab.workload.orders import CLIENT_ORDERS, ClientCommands
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.detours import Detour, Detours

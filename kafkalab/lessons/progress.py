@@ -7,8 +7,8 @@ from typing import Any, Final
 
 import platformdirs
 
-from kafkalab.engine.common.text_files import encoding_of
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.text_files import encoding_of
+from kafkalab.common.whole_file import whole_file
 
 _log = logging.getLogger(__name__)
 

@@ -11,8 +11,8 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.ensemble import ENSEMBLE_SIZES
 from kafkalab.cluster.plan.settings import node_settings
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import LessonError, at_line, unknown_word
 from kafkalab.lessons.forms import read_field

@@ -9,8 +9,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.words import split_words
+from kafkalab.common.texts import translatable
+from kafkalab.common.words import split_words
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities import QUANTITIES, Value

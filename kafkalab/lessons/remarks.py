@@ -4,8 +4,8 @@ from typing import Final
 
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.errors import HostError, RequestRejected
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lab.workload.orders import CLIENT_ORDERS
 from kafkalab.lessons.schema_orders import SCHEMA_ORDERS
 

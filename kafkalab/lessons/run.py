@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.running_clock import kept_running
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonEnded, LessonPlay, first_view

@@ -11,7 +11,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.command import command, commands_of
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.lab.workload.programs.roster import ProgramRoster

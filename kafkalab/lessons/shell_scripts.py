@@ -11,7 +11,7 @@ from enum import Enum
 from typing import Final
 
 from kafkalab.client import powershell
-from kafkalab.engine.common.shell_tokens import POSIX, tokenize
+from kafkalab.common.shell_tokens import POSIX, tokenize
 
 UNTRANSLATED: Final = "# These commands need a POSIX shell, such as Git Bash."
 UTF8_PIPES: Final = "$OutputEncoding = [Text.UTF8Encoding]::new($false)"

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 PAGES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("map", "failover", "quorum", "metadata-log", "migration", "cluster-settings", "topics"), ""),

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import TYPE_CHECKING, Final, Literal, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _TYPED: Final = {
     **dict.fromkeys("\u2018\u2019\u201a", "'"),

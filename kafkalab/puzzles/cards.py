@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.puzzles.position import NO_OFFSET, Belief, Broker, ConsumerState, Life, Position, ProducerState
 from kafkalab.puzzles.setup import ConsumerCode, OnFailure, Setup
 from kafkalab.puzzles.wording import brokers_text

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.field_nodes import FieldNode, shown_value
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, records_of
 from kafkalab.puzzles.world.frames import Frame

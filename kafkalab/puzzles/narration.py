@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.events import BrokerFenced, Event, LogTruncated, PartitionChanged
 from kafkalab.puzzles.position import NO_BROKER, Belief, Cargo, Message, Move, Position, Verb
 from kafkalab.puzzles.setup import ACKS_ALL, Setup

@@ -3,7 +3,7 @@
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.puzzles.goals import Goal
 from kafkalab.puzzles.moves import moves_in
 from kafkalab.puzzles.narration import Change, narrate

@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.puzzles.puzzle import Fix, Puzzle
 
 UNFIXED: Final = "unfixed"

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.puzzles.position import Cargo, Message, Move, Position, Verb
 from kafkalab.puzzles.setup import ACKS_ALL, Budget, Setup
 

@@ -3,10 +3,10 @@
 from typing import Any, Final, Literal
 
 from kafkalab.analysis.schema_ids import schema_header
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.secrets import is_secret_config
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol import record_json
 from kafkalab.engine.protocol.metadata_records import CONFIG_BROKER
 from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS

@@ -12,7 +12,7 @@ from functools import cache
 from itertools import chain, repeat
 from typing import Any, Final, Self
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 DIGITS_MAX: Final = 4300
 """The maximum number of digits in a number. A limit is needed because the cost of arithmetic grows quadratically with the number of digits.

@@ -18,8 +18,8 @@ from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import FilterWarning, HostError, InvalidArgument
 from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.cluster.queries.applications import status_sentence
-from kafkalab.engine.common.missing_parts import explain_missing
-from kafkalab.engine.common.texts import counted, edited, one_line, translatable
+from kafkalab.common.missing_parts import explain_missing
+from kafkalab.common.texts import counted, edited, one_line, translatable
 
 if TYPE_CHECKING:
     from kafkalab.analysis.schema_ids import Part

@@ -11,8 +11,8 @@ from kafkalab.analysis.schema_ids import PARTS
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.client.offsets import LATEST, list_offsets
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import JsonError, json_beginning, read_json
 from kafkalab.records.formats import Decoded, FormatError, FormatKind, RegistryAddress, automatic

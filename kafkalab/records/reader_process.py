@@ -11,10 +11,10 @@ from typing import Any, Final
 from kafkalab.analysis.joins.inputs import JoinClues
 from kafkalab.analysis.joins.results import JoinReport
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
-from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import parent_link
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.processes.collector import collect_rarely
+from kafkalab.common.texts import translatable
 from kafkalab.records.decoding import Side
 from kafkalab.records.joins.comparing import compare_keys
 from kafkalab.records.reading.error_groups import count_errors

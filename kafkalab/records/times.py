@@ -5,8 +5,8 @@ from datetime import UTC, date, datetime, timedelta, tzinfo
 from email.utils import parsedate_to_datetime
 from typing import Final
 
-from kafkalab.analysis.amounts import normalized, read_duration
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.amounts import normalized, read_duration
+from kafkalab.common.texts import translatable
 
 _DAYS_BACK: Final = {"today": 0, "오늘": 0, "yesterday": 1, "어제": 1}
 _TOO_MANY_DIGITS: Final = re.compile(r"(?<![.\d])\d{16,}")

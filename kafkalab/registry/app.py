@@ -12,13 +12,13 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from kafkalab.common.web.guards import Guard, read_body
+from kafkalab.common.web.server import CONNECTIONS_MAX
+from kafkalab.common.web.threads import CallThreads
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.notices import Notice
 from kafkalab.registry.rest import RestApi
 from kafkalab.registry.store import Store
-from kafkalab.web.guards import Guard, read_body
-from kafkalab.web.server import CONNECTIONS_MAX
-from kafkalab.web.threads import CallThreads
 
 _log = logging.getLogger(__name__)
 

@@ -13,7 +13,7 @@ from urllib.parse import unquote
 from starlette.requests import Request
 
 from kafkalab.analysis.findings.recent import Recent
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.engine.server.applications.finder import PROCESS_FINDER, FoundProcess, Miss
 from kafkalab.engine.server.applications.identification import HOLD_S
 from kafkalab.engine.server.applications.sockets import ClientSocket

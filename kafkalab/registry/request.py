@@ -10,8 +10,8 @@ from uuid import UUID
 
 import msgspec
 
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.text_files import as_utf8
+from kafkalab.common.switches import switch_value
+from kafkalab.common.text_files import as_utf8
 from kafkalab.registry.entries import AVRO, LATEST, NUMBER_MAX, Content, Json, without_nulls
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.notices import Notice

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.cluster.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import LOCALHOST, is_loopback
+from kafkalab.common.texts import translatable
+from kafkalab.common.web.listener import HttpListener, bind_failure, failed_address
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.registry.topic import TOPIC, create_if_missing
-from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from starlette.types import ASGIApp

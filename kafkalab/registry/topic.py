@@ -7,8 +7,8 @@ from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import NO_SUCH_TOPIC, BrokerError, ClientError
 from kafkalab.client.metadata import TopicMetadata
 from kafkalab.client.topics import create_topic, retry_on_new
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 
 TOPIC: Final = "_schemas"
 _POLICY: Final = "cleanup.policy"

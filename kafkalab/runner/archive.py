@@ -26,7 +26,7 @@ from kafkalab.cluster.data_dir.output_files import (
 )
 from kafkalab.cluster.runs.limits import shortened
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.running_clock import running_s
 from kafkalab.engine.telemetry.runs import OutputLine
 

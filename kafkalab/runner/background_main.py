@@ -8,12 +8,12 @@ from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from pathlib import Path
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.cluster.processes.cleanup import Cleanup
-from kafkalab.cluster.processes.executables import find_executable
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import parent_link
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, without_terminal
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.processes.cleanup import Cleanup
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.server.descriptors import raise_limit
 from kafkalab.lab.control.client import ControlClient
 from kafkalab.runner.log_follower import LogFollower

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from kafkalab.engine.common.terminal_output import escape_controls
+from kafkalab.common.terminal_output import escape_controls
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.lines import LineSplitter

@@ -14,7 +14,7 @@ from typing import Final
 
 import psutil
 
-from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.runner.members import is_alive, parent_of
 
 PAUSE_WAIT_S: Final = 0.5

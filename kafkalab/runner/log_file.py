@@ -9,7 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO, Final
 
-from kafkalab.engine.common.text_files import encoding_of
+from kafkalab.common.text_files import encoding_of
 from kafkalab.runner.buffer import OutputBuffer
 
 READ_BYTES_MAX: Final = 512 * 1024

@@ -8,8 +8,8 @@ from typing import Final
 
 from kafkalab.cluster.runs.marking import marking
 from kafkalab.cluster.runs.sources import Sources, with_source
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.buffer import wall_ms

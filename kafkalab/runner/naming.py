@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final
 
-from kafkalab.cluster.processes.executables import find_executable
+from kafkalab.common.processes.executables import find_executable
 from kafkalab.engine.server.applications.process_names import is_python, program_of
 
 _LAUNCHERS: Final = frozenset({"uv", "poetry", "pipenv", "pdm", "hatch"})

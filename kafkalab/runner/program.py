@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 import psutil
 
-from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.engine.server.applications.run_clients import START_ID_VARIABLE
 from kafkalab.engine.telemetry.runs import KillReason
 from kafkalab.runner.buffer import OutputBuffer

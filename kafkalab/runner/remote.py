@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, UNBUFFERED, ClusterEnvironment, without_terminal
 from kafkalab.cluster.runs.reports import RunReply, RunReport, RunRequest
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.control.client import ControlClient, ControlError
 from kafkalab.runner.program import Launch
 from kafkalab.runner.reporter import ClusterGone, ReportRejected

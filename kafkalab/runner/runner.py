@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.cluster.errors import HostError
-from kafkalab.cluster.processes.cleanup import Cleanup
-from kafkalab.cluster.processes.executables import find_executable
 from kafkalab.cluster.runs.marking import marking
 from kafkalab.cluster.runs.reports import ReportedException, ReportedSample, RunRequest
 from kafkalab.cluster.runs.sources import Sources, with_source
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.processes.cleanup import Cleanup
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
 from kafkalab.engine.telemetry.identity import NAME_VARIABLE
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, KillReason, OutputLine, Run, RunOrigin

@@ -5,8 +5,8 @@ import sys
 import time
 from typing import Final
 
-from kafkalab.cluster.processes.process_tree import is_foreground_job
-from kafkalab.cluster.processes.signals import end_signals
+from kafkalab.common.processes.process_tree import is_foreground_job
+from kafkalab.common.processes.signals import end_signals
 from kafkalab.runner.runner import Runner
 
 SIGNALS_BEFORE_KILL: Final = 3

@@ -8,7 +8,7 @@ from random import Random
 from typing import Final
 
 from kafkalab.cluster.plan.fast import with_fast_defaults
-from kafkalab.cluster.processes.collector import collecting_rarely
+from kafkalab.common.processes.collector import collecting_rarely
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.metadata.image import CONFIG_GROUP
 from kafkalab.engine.telemetry.events import LogCompacted

@@ -7,9 +7,9 @@ from functools import partial
 from typing import Final
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.environment import without_terminal
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.locale_coercion import without_coerced_locale
 from kafkalab.runner.program import Launch

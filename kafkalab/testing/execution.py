@@ -9,7 +9,7 @@ from contextlib import ExitStack, closing, suppress
 from typing import Final
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.cluster.processes.signals import handle_signals
+from kafkalab.common.processes.signals import handle_signals
 from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.routes import routes_to_own_streams

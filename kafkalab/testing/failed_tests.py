@@ -9,8 +9,8 @@ from typing import Final
 import pytest
 
 from kafkalab.analysis.recording.file import SUFFIX, RecordingError
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.switches import switch_value
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.switches import switch_value
 from kafkalab.lab.api import Lab
 from kafkalab.testing.reusable_lab import ReusableLab
 

@@ -9,7 +9,7 @@ from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.proof import how_to_prove, place_of, proven_record, range_words
 from kafkalab.analysis.ranking import last_exit_status
 from kafkalab.analysis.restart_skips import committed_in, skip_sentence
-from kafkalab.engine.common.texts import abridged
+from kafkalab.common.texts import abridged
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 from kafkalab.engine.telemetry.findings import Finding

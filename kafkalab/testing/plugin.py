@@ -178,7 +178,7 @@ def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
 
 
 def _is_recorded(config: pytest.Config) -> bool:
-    from kafkalab.engine.common.switches import switch_value
+    from kafkalab.common.switches import switch_value
 
     return switch_value(config.getini("kafkalab_recordings")) is not False
 

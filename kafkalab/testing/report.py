@@ -14,8 +14,8 @@ from kafkalab.analysis.masking import masked
 from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.analysis.output.start_failures import is_start_failure
 from kafkalab.analysis.ranking import worst_first
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.texts import abridged, counted, one_line
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.texts import abridged, counted, one_line
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from kafkalab.analysis.amounts import Amount, read_duration, read_size
+from kafkalab.common.amounts import Amount, read_duration, read_size
 from kafkalab.engine.common import config
 from kafkalab.engine.common.config.broker_definitions import AUTHORIZER_CONFIGS
 from kafkalab.engine.common.config.topic_definitions import RETIRED_TOPIC_CONFIGS

@@ -4,9 +4,9 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from kafkalab.common.endpoints import LOCALHOST, LOOPBACK
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import properties_text, read_properties
-from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand, report_message

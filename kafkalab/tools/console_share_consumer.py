@@ -8,8 +8,8 @@ from typing import Final
 
 from kafkalab.client.errors import ClientError
 from kafkalab.client.share_consumer import AcquiredRecord, ShareConsumer
+from kafkalab.common.terminal_output import unescaped
 from kafkalab.engine.common.acknowledgements import AcknowledgeType
-from kafkalab.engine.common.terminal_output import unescaped
 from kafkalab.tools import console_consumer as console
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import POLL_S, log_error

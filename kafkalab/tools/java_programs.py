@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.terminal_output import unescaped
+from kafkalab.common.terminal_output import unescaped
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError
@@ -76,7 +76,7 @@ def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable
     from kafkalab.cluster.java.jars import class_path
     from kafkalab.cluster.java.runtime import find_java
     from kafkalab.cluster.java.workspace import JavaWorkspace
-    from kafkalab.cluster.processes.signals import end_signals, handle_signals
+    from kafkalab.common.processes.signals import end_signals, handle_signals
 
     kafka_home = call.text("kafka-home")
     try:

@@ -9,7 +9,7 @@ from contextlib import closing
 from typing import Final, NoReturn
 
 from kafkalab.client.errors import ClientError
-from kafkalab.engine.common.terminal_output import escape_output
+from kafkalab.common.terminal_output import escape_output
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.default_address import address_for_tool

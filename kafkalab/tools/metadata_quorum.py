@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.client.errors import BrokerError, ClientError, TimedOut, Unreachable
 from kafkalab.client.partition_requests import checked
 from kafkalab.client.quorum import describe_quorum
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey

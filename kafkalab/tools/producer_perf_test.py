@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from confluent_kafka import KafkaError
 
-from kafkalab.engine.common.text_files import encoding_of
+from kafkalab.common.text_files import encoding_of
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import failure_of, translated_errors
 from kafkalab.tools.clients.measuring import MIB, percentile, random_letters

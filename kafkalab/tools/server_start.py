@@ -44,7 +44,7 @@ def _start(call: ToolCall) -> int:
 
 def log_as_server() -> None:
     """Send log messages and the node's events to stderr."""
-    from kafkalab.cluster.processes.log_format import log_to_stderr
+    from kafkalab.common.processes.log_format import log_to_stderr
 
     log_to_stderr()
     logging.getLogger("kafkalab").setLevel(logging.INFO)

@@ -13,8 +13,8 @@ from pathlib import Path
 from string import Formatter
 from typing import Final
 
-from kafkalab.engine.common.resources import resources_dir
-from kafkalab.engine.common.texts import Translatable, translatable
+from kafkalab.common.resources import resources_dir
+from kafkalab.common.texts import Translatable, translatable
 from kafkalab.ui.terms import TermedText, with_terms
 
 __all__ = [

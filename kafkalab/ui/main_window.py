@@ -10,7 +10,7 @@ from PySide6.QtCore import QAbstractItemModel, QEvent, QPoint, QSettings, Qt, QT
 from PySide6.QtGui import QAction, QCloseEvent, QDragEnterEvent, QDropEvent, QIcon, QKeyEvent, QWindowStateChangeEvent
 from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QWidget
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.fault_undo import FaultUndo
 from kafkalab.ui.bridge.frame_meter import FrameMeter

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import Translatable
+from kafkalab.common.texts import Translatable
 from kafkalab.lessons.glossary import ENGLISH, glossary
 
 LABEL_WORDS_MAX: Final = 6

@@ -20,7 +20,7 @@ import licences
 import lief
 from macos import thin
 
-from kafkalab.engine.common import mach_o
+from kafkalab.common import mach_o
 from kafkalab.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent

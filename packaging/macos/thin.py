@@ -8,7 +8,7 @@ import struct
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.mach_o import FAT_MAGICS, load_commands, minimum_macos, slice_of
+from kafkalab.common.mach_o import FAT_MAGICS, load_commands, minimum_macos, slice_of
 
 CODE_SIGNATURE: Final = 0x1D
 CODE_DIRECTORY: Final = 0xFADE0C02

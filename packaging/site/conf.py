@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sphinx.application import Sphinx
 
-from kafkalab.engine.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
+from kafkalab.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
 
 project = "KafkaLab"
 extensions = ["myst_parser"]

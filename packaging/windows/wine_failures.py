@@ -16,7 +16,7 @@ FAILURES: Final = {
     "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found": NO_SOCKET_OWNERS,
     "tests/unit/cluster/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./files]": NO_LINKS,
     "tests/unit/cluster/containers/test_compose_security.py::test_files_outside_the_project_are_read_only_if_allowed[./linked]": NO_LINKS,
-    "tests/unit/cluster/processes/test_shell.py::test_percent_signs_in_values_are_not_expanded": CMD_EXPANDS_VALUES,
+    "tests/unit/common/processes/test_shell.py::test_percent_signs_in_values_are_not_expanded": CMD_EXPANDS_VALUES,
     "tests/unit/runner/test_every_system.py::test_percent_signs_pass_through_a_launcher": CMD_EXPANDS_VALUES,
 }
 """The reason for each test. An ID without parameters stands for all cases of the test."""

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/analysis/amounts.py</name>
+    <name>kafkalab/common/amounts.py</name>
     <message>
       <source>“{text}” is not a whole number.</source>
       <translation>“{text}” 값은 정수가 아닙니다.</translation>

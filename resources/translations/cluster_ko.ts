@@ -2955,7 +2955,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/cluster/processes/sh_syntax.py</name>
+    <name>kafkalab/common/processes/sh_syntax.py</name>
     <message>
       <source>“{syntax}” cannot be translated for Windows here. Quote it if it is text, or move the command to a script.</source>
       <translation>이 위치의 “{syntax}” 구문은 Windows용으로 변환할 수 없습니다. 텍스트라면 따옴표로 감싸고, 아니면 명령을 스크립트로 옮기세요.</translation>

@@ -51,7 +51,7 @@ def watch_project() -> None:
     from PySide6.QtCore import QEventLoop, QRectF, Qt, QTimer
     from PySide6.QtWidgets import QApplication
 
-    from kafkalab.cluster.processes.collector import collecting_rarely
+    from kafkalab.common.processes.collector import collecting_rarely
     from tests.support.window.flow_samples import add_large_project
     from tests.support.window.rewinding import hand_fed_window
     from tests.ui.window.fakes import NotingHost

@@ -13,7 +13,7 @@ from statistics import median, quantiles
 
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.cluster.processes.collector import collecting_rarely
+from kafkalab.common.processes.collector import collecting_rarely
 from kafkalab.ui.features.flow.marks import Mark
 from kafkalab.ui.main_window import MainWindow
 from tests.support.window.flow_samples import add_large_project

@@ -17,7 +17,7 @@ os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.cluster.processes.collector import collecting_rarely
+from kafkalab.common.processes.collector import collecting_rarely
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.ui.features.clients.output_panel import OutputPanel

@@ -14,7 +14,7 @@ from confluent_kafka import Producer
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.cluster.processes.collector import collecting_rarely
+from kafkalab.common.processes.collector import collecting_rarely
 from kafkalab.ui.model.core.links import Link
 from tests.support.changelogs import WindowedCount, long, window_store_key
 from tests.support.clients.raw_client import RawClient

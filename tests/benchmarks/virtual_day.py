@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING
 
 import psutil
 
-from kafkalab.cluster.processes.collector import collect_rarely
+from kafkalab.common.processes.collector import collect_rarely
 
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp

@@ -2,7 +2,7 @@
 
 import struct
 
-from kafkalab.engine.common import mach_o
+from kafkalab.common import mach_o
 
 
 def binary(major: int, minor: int = 0, *, is_old_format: bool = False) -> bytes:

@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab.__main__ import main
 from kafkalab.cli.display import no_display
-from kafkalab.engine.common.old_macos import too_old_for_engine, too_old_for_window
+from kafkalab.common.old_macos import too_old_for_engine, too_old_for_window
 from tests.packaging.mach_o_samples import binary, universal
 
 DARWIN = {12: "21.6.0", 13: "22.6.0", 14: "23.6.0", 15: "24.6.0", 26: "25.0.0"}

@@ -12,7 +12,7 @@ from generators.tutorial import follow_tutorial
 
 from kafkalab import Lab
 from kafkalab.cli import commands
-from kafkalab.engine.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
+from kafkalab.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
 from kafkalab.tools.table import TOOLS, load
 
 ROOT = Path(__file__).parents[2]

@@ -11,7 +11,7 @@ from kafkalab.analysis.applications.service_parts import service_parts
 from kafkalab.analysis.applications.state import WRITING_MS, Application, Consumer, Presence, Progress, Reading, TrackedClient
 from kafkalab.analysis.applications.stoppages import StoppageJudge
 from kafkalab.analysis.applications.trend import BACKLOG_MS_MIN
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
 

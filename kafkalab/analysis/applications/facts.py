@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.run_states import EXITED, RUNNING, STOPPED, exit_fact
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Facts
 from kafkalab.engine.telemetry.frameworks import is_changelog
 

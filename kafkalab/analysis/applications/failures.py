@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.state import Application, FailureTopic, Reading, Retry, Writing, entry
 from kafkalab.analysis.dead_letters import DeadLetter, Origin, is_dead_letter_name, is_retry_name
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 LETTER_DELAY_MS: Final = 1_000
 """How long to wait for a dead letter after the last attempt. A producer that sends in the background can be slower than the commit."""

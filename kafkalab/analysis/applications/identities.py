@@ -3,7 +3,7 @@
 from typing import Final
 
 from kafkalab.analysis.applications.state import Application, Instance, TrackedClient
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.identity import KnownBy, Trait, fallback_name, is_address, is_default_client_id, is_generated_client_id
 
 CANNOT_TELL_APART: Final = translatable(

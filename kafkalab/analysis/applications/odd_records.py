@@ -10,7 +10,7 @@ from collections.abc import Container, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.schema_ids import schema_header
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.findings import RequestId

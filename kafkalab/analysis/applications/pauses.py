@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.state import Application, Instance, Verdict
 from kafkalab.analysis.stepping.wording import waiting_text
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.breakpoints import ClientProcessKey, ClientProcessLevel, ProcessState
 from kafkalab.engine.telemetry.stepping import SteppingKey, SteppingLevel
 from kafkalab.engine.telemetry.view import LevelChanges

@@ -11,7 +11,7 @@ from kafkalab.analysis.applications.measured import LastPoll, PollEvidence
 from kafkalab.analysis.applications.pace import FIRST_PATIENCE_MS, PATIENCE_FACTOR_MIN, Wait
 from kafkalab.analysis.applications.state import Consumer, TrackedClient
 from kafkalab.analysis.applications.wording import format_duration
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 REPORT_LASTS_MS: Final = 10_000
 """How long a report describes the present. It is a little more than three push intervals."""

@@ -9,7 +9,7 @@ from kafkalab.analysis.applications.identities import CANNOT_TELL_APART, contain
 from kafkalab.analysis.applications.parts import group_part, remainder, separate_groups
 from kafkalab.analysis.applications.service_parts import combined_topics, service_parts
 from kafkalab.analysis.applications.state import Application
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.identity import application_labels, part_name
 

@@ -17,8 +17,8 @@ from kafkalab.analysis.applications.streams_evidence import StreamsEvidence
 from kafkalab.analysis.applications.trend import Rates
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.applications import ConsumerProtocol, Milestone, Status, TopicReads

@@ -14,7 +14,7 @@ from kafkalab.analysis.applications.state import Application, Consumer, Instance
 from kafkalab.analysis.applications.verdicts import urgency
 from kafkalab.analysis.applications.wording import format_duration
 from kafkalab.analysis.proof import place_of
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import GroupLevel
 from kafkalab.engine.telemetry.runs import KILLED_STATUS
 

@@ -15,7 +15,7 @@ from kafkalab.analysis.applications.state import Consumer, Instance, Progress, R
 from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, MAY_TAKE_TURNS, judge_stall
 from kafkalab.analysis.guesses import guess
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import PartitionKey
 from kafkalab.engine.telemetry.share import InFlightKey

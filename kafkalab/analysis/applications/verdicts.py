@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Rhythm, Wait
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import Status
 from kafkalab.engine.telemetry.group_statuses import GroupCondition
 

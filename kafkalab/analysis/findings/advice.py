@@ -6,7 +6,7 @@ from typing import Final
 from kafkalab.analysis.findings.framework_settings import FRAMEWORK_SETTINGS
 from kafkalab.analysis.findings.libraries import AIOKAFKA, DOTNET, FRANZ_GO, JAVA, KAFKA_GO, KAFKA_PYTHON, KAFKAJS, LIBRDKAFKA, SARAMA
 from kafkalab.analysis.findings.settings import SETTINGS
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.frameworks import FASTSTREAM, QUARKUS, SPRING
 
 _REQUIREMENTS: Final = {

@@ -9,7 +9,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import seconds
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.findings import RequestId
 
 

@@ -11,7 +11,7 @@ from kafkalab.analysis.findings.skipped import combined, with_skipped_words
 from kafkalab.analysis.findings.suspects import CHECK_IF_BLOCKED
 from kafkalab.analysis.guesses import without_guesses
 from kafkalab.analysis.proof import cause_sentence
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding

@@ -15,7 +15,7 @@ from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.skipped import were_read_again
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import OffsetRange

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.ledger import spans
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
 
 if TYPE_CHECKING:

@@ -19,8 +19,8 @@ from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
 from kafkalab.analysis.steady_time import SteadyTime
+from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import CLOSED, CapturedConnection
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 
 Role = Literal["stream", "table", "unknown"]
 Basis = Literal["declared", "stores", "assumed", "none"]

@@ -7,7 +7,7 @@ from operator import attrgetter
 from typing import Any, Self
 
 from kafkalab.analysis.ledger.totals import WRITE_COUNTS, Writer
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 from kafkalab.engine.telemetry.identity import applications_named, plain_name
 from kafkalab.engine.telemetry.ledger import (
     GROUP_KINDS,

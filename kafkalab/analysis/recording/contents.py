@@ -10,11 +10,11 @@ from typing import Final
 
 from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.analysis.requests.row import Row, RowOrigin
+from kafkalab.common.texts import Translatable
 from kafkalab.engine.capture.frames import SIZE_BYTES, Gap, KeptFrame
 from kafkalab.engine.capture.keeping import FETCHES
 from kafkalab.engine.capture.packing import ZOOKEEPER_KEY, PackedRow, Rare, pack, unpack
 from kafkalab.engine.capture.spans import all_spans
-from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.faults.held_fields import RECORD_FIELD
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, read_header

@@ -37,10 +37,10 @@ from kafkalab.analysis.recording.requests import (
     storable_chunk,
 )
 from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS, frame_without_secrets
-from kafkalab.engine.common.known_secrets import KnownSecrets, own_secrets
-from kafkalab.engine.common.shell_lines import shell_line
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.known_secrets import KnownSecrets, own_secrets
+from kafkalab.common.shell_lines import shell_line
+from kafkalab.common.texts import translatable
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.telemetry.ring import RingUpdate
 
 SUFFIX: Final = ".kafkalab"

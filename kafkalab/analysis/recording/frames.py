@@ -15,7 +15,7 @@ from msgspec.msgpack import Decoder, Encoder, Ext
 
 from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, Layouts, needs_rearranging, rearranged, type_of
 from kafkalab.analysis.stored_texts import rebuilt_text
-from kafkalab.engine.common.texts import Translatable
+from kafkalab.common.texts import Translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 

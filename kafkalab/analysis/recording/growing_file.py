@@ -21,8 +21,8 @@ from kafkalab.analysis.recording.file import (
 )
 from kafkalab.analysis.recording.recording import SIZE_MB, UNPACKED_BYTES_KEPT_MAX
 from kafkalab.analysis.recording.requests import REQUESTS_BYTES, StoredRequests, fair_share, rows_in, stored_in
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, ConnectionMatch, Cursor, RequestRing, add_topic_name
 
 BURST_BYTES: Final = 4_000_000

@@ -4,7 +4,7 @@ from typing import Final
 
 from kafkalab.analysis.masking import masked
 from kafkalab.analysis.recording.frames import RecordedFrame
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.java import JavaProgramKey, JavaStateChanged

@@ -12,9 +12,9 @@ from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.analysis.requests.pcapng import write_pcapng
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.wording import answered, asked
+from kafkalab.common.texts import translatable
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.whole_file import whole_file
 from kafkalab.engine.protocol.apis import ApiRole
 from kafkalab.engine.telemetry.voice import Voice
 

@@ -15,15 +15,15 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any, Final, NamedTuple
 
-from kafkalab.analysis.amounts import Amount, read_milliseconds, read_number, read_size
 from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.analysis.requests.row import UNFINISHED, Row, zookeeper_names
 from kafkalab.analysis.requests.wording import errors_of
+from kafkalab.common.amounts import Amount, read_milliseconds, read_number, read_size
+from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import ZOOKEEPER_PREFIX
 from kafkalab.engine.capture.spans import layout_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiRole, apis_with
 from kafkalab.engine.protocol.layout import Layout
 from kafkalab.engine.protocol.names import UnknownName, api_named, error_named, nearest

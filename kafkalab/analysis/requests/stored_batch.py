@@ -14,9 +14,9 @@ from typing import Final, NamedTuple
 from crc32c import crc32c
 
 from kafkalab.analysis.requests.batch_fields import Varint, codec_name, header_fields, record_layout, varint_at
+from kafkalab.common.texts import one_line
 from kafkalab.engine.capture.field_nodes import FieldNode, local_time, shown_value
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.log.pieces import BatchPlace, LogPiece
 from kafkalab.engine.log.segments.index import OFFSET_ENTRY_BYTES
 from kafkalab.engine.record.batch import CRC_START, DELETE_HORIZON_BIT, HEADER_BYTES, Record, read_header, records_of, records_payload

@@ -12,6 +12,7 @@ from kafkalab.analysis.requests.old_messages import captured_messages, message_f
 from kafkalab.analysis.requests.partitions import KeptBatch, batches_in
 from kafkalab.analysis.requests.row import Message, Row
 from kafkalab.analysis.requests.wording import LISTED_OFFSETS
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.engine.broker.config_resources import ConfigResourceType
 from kafkalab.engine.capture.field_nodes import TEXT_SHOWN_MAX, FieldNode, local_time, shown_value
 from kafkalab.engine.capture.fields import HIDDEN, NAME_FIELDS
@@ -20,7 +21,6 @@ from kafkalab.engine.capture.spans import FieldSpan
 from kafkalab.engine.common.acls import AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config.definition import ConfigSource, ConfigType
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions, subscribed_topics
 from kafkalab.engine.faults.subjects import PARTITION_FIELDS
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any, Final, Literal
 from kafkalab.analysis.error_catalog import is_normal_for
 from kafkalab.analysis.requests.partitions import PartitionFacts, name_of_topic, partitions_of
 from kafkalab.analysis.requests.row import Row
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.engine.broker.response_errors import FoundError, find_errors
 from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions
 from kafkalab.engine.protocol.apis import API_SPECS, PUSHED, ApiKey, ApiRole
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery

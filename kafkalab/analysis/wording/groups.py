@@ -3,7 +3,7 @@
 import logging
 from typing import Final
 
-from kafkalab.engine.common.texts import counted
+from kafkalab.common.texts import counted
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.migration import DriverState, MetadataCopied, MigrationStateChanged, MigrationStep, MigrationStepBegan
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 

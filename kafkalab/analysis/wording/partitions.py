@@ -4,7 +4,7 @@ import logging
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words, id_set
 

@@ -3,7 +3,7 @@
 import logging
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.runs import KILL_NOTICES, OutputPrinted, RunStateChanged
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words

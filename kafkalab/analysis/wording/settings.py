@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.features import level_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 

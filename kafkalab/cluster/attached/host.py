@@ -21,8 +21,8 @@ from kafkalab.cluster.commands.cluster import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.cluster.watchers.event_log import EventLog
-from kafkalab.engine.common.endpoints import Address, address_text
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import Address, address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey

@@ -5,8 +5,8 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.client.metadata import ClusterMetadata
-from kafkalab.engine.common.endpoints import address_text
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted, Presence

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.coordinator.group.streams.description import processors_of
 from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts, TaskName

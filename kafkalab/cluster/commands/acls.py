@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.cluster.command import command
 from kafkalab.cluster.commands.wire import TIMEOUT_S
 from kafkalab.cluster.errors import HostError
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.acl_input import checked, parse_acl
 from kafkalab.engine.common.acls import WILDCARD, Acl, AclFilter
-from kafkalab.engine.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.client.client import KafkaClient

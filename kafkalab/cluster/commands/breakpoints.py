@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import Spoken, command
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.watchers.breakpoints import BreakpointWatch

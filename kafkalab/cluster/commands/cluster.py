@@ -44,9 +44,9 @@ from kafkalab.cluster.commands.stepping import SteppingCommands
 from kafkalab.cluster.commands.wire import TOPIC, WireCommands
 from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.cluster.snapshot import ClusterSnapshot, TopicSnapshot
+from kafkalab.common.texts import translatable
+from kafkalab.common.words import split_words
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.words import split_words
 from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 

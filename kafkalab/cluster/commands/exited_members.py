@@ -6,7 +6,7 @@ from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import Spoken, command
 from kafkalab.cluster.commands.wire import GROUP
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.watchers.exited_members import ExitedMembers

@@ -10,7 +10,7 @@ from kafkalab.cluster.arguments import check_types, setting_text
 from kafkalab.cluster.command import STOP_TIMEOUT_S, Settings, command
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaState
 
 if TYPE_CHECKING:

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.cluster.command import NodeId, Spoken, command
 from kafkalab.cluster.commands.wire import TOPIC
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.nodes.log_access import LogAccess

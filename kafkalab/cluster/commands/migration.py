@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 from kafkalab.cluster.command import Spoken, command
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.migration import ClusterMigration

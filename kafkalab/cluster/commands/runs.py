@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import command
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.runs.book import RunBook

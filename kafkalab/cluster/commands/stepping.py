@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final, Protocol
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import command
 from kafkalab.cluster.errors import HostError, InvalidArgument
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, exact_name
 from kafkalab.engine.telemetry.stepping import Step, Steps

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Final
 
 from kafkalab.cluster.command import Brokers, Settings, command
 from kafkalab.cluster.errors import HostError, InvalidArgument
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 if TYPE_CHECKING:
     from kafkalab.cluster.admin import AdminClient

@@ -26,7 +26,7 @@ from kafkalab.cluster.plan.listeners import (
     listeners_text,
     protocol_map,
 )
-from kafkalab.engine.common.endpoints import LOCALHOST, is_loopback, is_wildcard
+from kafkalab.common.endpoints import LOCALHOST, is_loopback, is_wildcard
 
 _log = logging.getLogger(__name__)
 

@@ -13,8 +13,8 @@ from typing import Final, NamedTuple
 
 from kafkalab.cluster.containers.interpolation import interpolate
 from kafkalab.cluster.containers.yaml_lines import as_dotenv
+from kafkalab.common.text_files import encoding_of
 from kafkalab.engine.common.config import ConfigError, Property
-from kafkalab.engine.common.text_files import encoding_of
 
 _log = logging.getLogger(__name__)
 

@@ -25,11 +25,11 @@ from kafkalab.cluster.plan.listeners import (
     protocol_map,
 )
 from kafkalab.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, settings_in
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, Property
 from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.properties import parse_pasted_value
 from kafkalab.engine.common.config.providers import has_variable
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of
 
 _log = logging.getLogger(__name__)

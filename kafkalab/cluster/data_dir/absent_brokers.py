@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kafkalab.cluster.data_dir.stored_metadata import StoredMetadata, metadata_directory, read_stored_metadata
 from kafkalab.cluster.plan.layout import ClusterPlan, remembered_plan
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import log_directories
 from kafkalab.engine.log.reader import PartitionReader

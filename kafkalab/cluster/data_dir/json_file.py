@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _DAMAGED: Final = translatable("{path} is damaged. Fix it, or move it elsewhere.")
 

@@ -12,9 +12,9 @@ from typing import Final
 from kafkalab.cluster.data_dir.stored_metadata import metadata_directory, read_stored_metadata
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, NodePlan, listed, remembered_plan
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.config import ConfigError, read_properties
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.log.reader import LogDirReader

@@ -15,8 +15,8 @@ from urllib.parse import urlsplit
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.jars import PinnedJar, cache_folder
 from kafkalab.cluster.java.maven_settings import CENTRAL, MavenRepository, maven_repository
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.texts import translatable
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks, retry_while_busy
 from kafkalab.engine.tls.system_trust import system_context
 

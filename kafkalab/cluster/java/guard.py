@@ -10,8 +10,8 @@ from typing import Final
 
 from kafkalab.client.login import Login
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.resources import resources_dir
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.resources import resources_dir
+from kafkalab.common.texts import translatable
 
 GUARD_CLASS: Final = "kafkalab.RestGuard"
 _EXTENSIONS: Final = "rest.extension.classes"

@@ -14,9 +14,9 @@ from typing import Final, NamedTuple
 import platformdirs
 
 from kafkalab.cluster.errors import HostError, JarsMissing
-from kafkalab.engine.common.resources import resources_dir
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.resources import resources_dir
+from kafkalab.common.texts import translatable
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.telemetry.java import JavaKind
 
 KAFKA_MAJOR_MIN: Final = 4

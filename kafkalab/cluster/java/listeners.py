@@ -4,8 +4,8 @@ from typing import Final
 
 from kafkalab.cluster.java.guard import guard_jar
 from kafkalab.cluster.java.runtime import JavaRuntime, short_run_output, user_options
-from kafkalab.engine.common.endpoints import LOCALHOST, address_text
-from kafkalab.engine.server.bind_addresses import bind_addresses
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.endpoints import LOCALHOST, address_text
 
 _PROBE_CLASS: Final = "kafkalab.BindProbe"
 _AGENT_OPTIONS: Final = ("-agentlib", "-agentpath", "-javaagent", "-Xrun")

@@ -9,8 +9,8 @@ from xml.etree import ElementTree
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.jars import maven_folder
-from kafkalab.engine.common.text_files import decode_text
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.text_files import decode_text
+from kafkalab.common.texts import translatable
 
 CENTRAL: Final = "https://repo.maven.apache.org/maven2"
 

@@ -15,7 +15,7 @@ import msgspec
 from kafkalab.client.errors import ClientError
 from kafkalab.client.login import Login
 from kafkalab.cluster.java.guard import authorization
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks
 from kafkalab.engine.tls.system_trust import explain_untrusted, system_context
 

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.cluster.errors import JavaMissing
-from kafkalab.cluster.processes.login_shell import tool_environment
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.words import split_java_options
+from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.texts import translatable
+from kafkalab.common.words import split_java_options
 
 VERSION_MIN: Final = 17
 """The minimum Java version. Connect in Kafka 4 is compiled for this version."""

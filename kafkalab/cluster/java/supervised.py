@@ -14,10 +14,10 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.output import JavaOutput
 from kafkalab.cluster.java.rest import WorkerRest
 from kafkalab.cluster.java.workspace import JavaWorkspace
-from kafkalab.cluster.processes.process_tree import ProcessTree
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.processes.process_tree import ProcessTree
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.properties import properties_text
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 
 LINE_BYTES_MAX: Final = 2_000

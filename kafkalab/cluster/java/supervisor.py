@@ -22,9 +22,9 @@ from kafkalab.cluster.java.streams_demos import DEMO_CLASS, demo_jar
 from kafkalab.cluster.java.supervised import SupervisedProgram
 from kafkalab.cluster.plan.ports import PORT_MAX, free_ports, is_port_free
 from kafkalab.cluster.runs.reports import RunReport
+from kafkalab.common.endpoints import LOCALHOST, LOOPBACK
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import read_properties
-from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import JAVA_NAME_OPTION
 from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState, JavaStateChanged

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-from kafkalab.cluster.processes.cleanup import Cleanup
-from kafkalab.cluster.processes.login_shell import tool_environment
-from kafkalab.cluster.processes.process_tree import ProcessTree
+from kafkalab.common.processes.cleanup import Cleanup
+from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.processes.process_tree import ProcessTree
 
 
 class JavaWorkspace:

@@ -69,11 +69,11 @@ from kafkalab.cluster.watchers.findings import FindingsWatch
 from kafkalab.cluster.watchers.ledger import LedgerWatch
 from kafkalab.cluster.watchers.sleep import watch_clocks
 from kafkalab.cluster.watchers.stacks import StackWatch
+from kafkalab.common.endpoints import Address, ListenerReach, address_text
+from kafkalab.common.missing_parts import explain_missing
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
-from kafkalab.engine.common.endpoints import Address, ListenerReach, address_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.missing_parts import explain_missing
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.server.node_runner import NodeRunner

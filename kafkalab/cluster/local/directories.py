@@ -9,7 +9,7 @@ from kafkalab.cluster.data_dir.kafka_folder import find_kafka_node, log_kafka_no
 from kafkalab.cluster.errors import DataDirInUse, HostError
 from kafkalab.cluster.plan.layout import ClusterPlan
 from kafkalab.cluster.temporary_directory import OwnedTemporaryDirectory, keep_directory
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock, DirLocked
 
 FREE_BYTES_MIN: Final = 8 << 20

@@ -15,8 +15,8 @@ from kafkalab.cluster.plan.layout import (
     BROKER,
 )
 from kafkalab.cluster.plan.ports import accepts_connections
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.levels import BrokerKey, QuorumKey
 from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey

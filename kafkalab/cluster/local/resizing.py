@@ -24,7 +24,7 @@ from kafkalab.cluster.plan.layout import (
     with_rack,
     without_node,
 )
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.zookeeper import ZnodeKey
 

@@ -11,7 +11,7 @@ from kafkalab.cluster.plan.layout import (
     NodePlan,
 )
 from kafkalab.cluster.plan.settings import ensemble_settings
-from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.common.endpoints import LOOPBACK
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.server.node_spec import NodeSpec
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import ClockJumped, Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel

@@ -5,7 +5,7 @@ from math import inf
 
 from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, SupervisedNode
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault, DiskFaultKind
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import DiskFaultsKey, DiskFaultsLevel

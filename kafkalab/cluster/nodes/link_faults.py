@@ -9,8 +9,8 @@ from typing import Any
 
 from kafkalab.cluster.command import CLIENTS_NAME, Party
 from kafkalab.cluster.errors import HostError, InvalidArgument
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import LinkCut, LinkHealed, LinkImpaired
 from kafkalab.engine.telemetry.hub import TelemetryHub

@@ -11,9 +11,9 @@ from functools import partial
 from typing import Any, Final
 
 from kafkalab.cluster.nodes.batch_relay import BatchRelay
-from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.engine.faults.rule_book import RuleVerdict
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec

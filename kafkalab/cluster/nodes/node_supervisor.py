@@ -28,9 +28,9 @@ from kafkalab.cluster.nodes.telemetry_flush import TelemetryFlush
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.cluster.plan.ports import hold_ports
 from kafkalab.cluster.snapshot import NodeFacts, active_controller, keys_of_node
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.step_gates import Gate
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped

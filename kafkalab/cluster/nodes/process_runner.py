@@ -13,8 +13,8 @@ from functools import partial
 from typing import Any, Final
 
 from kafkalab.cluster.processes.child_process import ChildEnded, ChildProcess
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.step_gates import Gate
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.faults.rule_book import Referee, Release, RuleVerdict

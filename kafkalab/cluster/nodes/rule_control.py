@@ -10,7 +10,7 @@ from typing import Any, Final, Self
 
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError, RuleRejected
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.faults.rule_book import RuleBook, RuleVerdict
 from kafkalab.engine.faults.rule_checks import InvalidRule, check_number
 from kafkalab.engine.telemetry.hub import TelemetryHub

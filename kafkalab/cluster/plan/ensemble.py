@@ -6,8 +6,8 @@ from typing import Final
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.ports import PORT_MAX
-from kafkalab.engine.common.endpoints import LOCALHOST, LOOPBACK, ZOOKEEPER_LISTENER, Endpoint, is_wildcard
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import LOCALHOST, LOOPBACK, ZOOKEEPER_LISTENER, Endpoint, is_wildcard
+from kafkalab.common.texts import translatable
 
 ENSEMBLE_SIZES: Final = (1, 3, 5)
 """The supported ensemble sizes. Even sizes are excluded, because they tolerate no more failures than the next smaller odd size."""

@@ -24,7 +24,7 @@ from kafkalab.cluster.plan.listeners import OWN_LISTENER, OWN_TLS_LISTENER, List
 from kafkalab.cluster.plan.nodes import NODE_ID_MAX, NodeOptions, unused_ids
 from kafkalab.cluster.plan.ports import PORT_MAX, find_busy, free_ports, is_port_free, propose_port
 from kafkalab.cluster.plan.relay import RelaySetup
-from kafkalab.engine.common.endpoints import (
+from kafkalab.common.endpoints import (
     BROKER_LISTENER,
     CONTROLLER_LISTENER,
     LOOPBACK,
@@ -35,9 +35,9 @@ from kafkalab.engine.common.endpoints import (
     Entrance,
     address_text,
 )
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, log_directories
 
 _log = logging.getLogger(__name__)

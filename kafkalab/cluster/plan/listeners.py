@@ -18,10 +18,7 @@ from typing import Final
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.own_addresses import is_own_address, network_address
 from kafkalab.cluster.plan.ports import PORT_MAX
-from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.config.lists import list_items, split_like_java
-from kafkalab.engine.common.config.providers import fill_variables
-from kafkalab.engine.common.endpoints import (
+from kafkalab.common.endpoints import (
     BROKER_LISTENER,
     CONTROLLER_LISTENER,
     LOCALHOST,
@@ -31,7 +28,10 @@ from kafkalab.engine.common.endpoints import (
     address_text,
     is_wildcard,
 )
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.lists import list_items, split_like_java
+from kafkalab.engine.common.config.providers import fill_variables
 
 LISTENERS: Final = "listeners"
 ADVERTISED: Final = "advertised.listeners"

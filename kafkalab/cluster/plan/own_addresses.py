@@ -10,7 +10,7 @@ from ipaddress import IPv4Address, ip_address
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.endpoints import LOOPBACK, is_loopback, is_wildcard
+from kafkalab.common.endpoints import LOOPBACK, is_loopback, is_wildcard
 
 HOSTS_FILE = (
     Path(os.environ.get("SYSTEMROOT", "C:/Windows"), "System32/drivers/etc/hosts") if sys.platform == "win32" else Path("/etc/hosts")

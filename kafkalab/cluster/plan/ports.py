@@ -12,9 +12,9 @@ from random import SystemRandom
 from typing import Final, NamedTuple
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.endpoints import Endpoint, Entrance
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.server.bind_addresses import bind_addresses, family_of
+from kafkalab.common.bind_addresses import bind_addresses, family_of
+from kafkalab.common.endpoints import Endpoint, Entrance
+from kafkalab.common.texts import translatable
 
 PORT_MAX: Final = 65_535
 FREE_PORTS: Final = range(20_000, 32_000)

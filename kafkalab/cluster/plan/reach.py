@@ -7,8 +7,8 @@ from types import MappingProxyType
 from kafkalab.cluster.plan.layout import ClusterPlan
 from kafkalab.cluster.plan.listeners import OWN_TLS_LISTENER, PLAINTEXT
 from kafkalab.cluster.plan.own_addresses import network_address
-from kafkalab.engine.common.endpoints import Endpoint, ListenerReach, address_text, is_loopback, is_wildcard
-from kafkalab.engine.server.bind_addresses import bind_addresses
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.endpoints import Endpoint, ListenerReach, address_text, is_loopback, is_wildcard
 
 
 def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyType({})) -> tuple[ListenerReach, ...]:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from kafkalab.engine.common.endpoints import Entrance
+from kafkalab.common.endpoints import Entrance
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,10 +7,10 @@ collection.
 import runpy
 import sys
 
-from kafkalab.cluster.processes.app_nap import opt_out_of_app_nap
-from kafkalab.cluster.processes.collector import collect_rarely
-from kafkalab.engine.common.blocked_imports import block_hypothesis
-from kafkalab.engine.common.terminal_output import escape_output
+from kafkalab.common.blocked_imports import block_hypothesis
+from kafkalab.common.processes.app_nap import opt_out_of_app_nap
+from kafkalab.common.processes.collector import collect_rarely
+from kafkalab.common.terminal_output import escape_output
 
 if __name__ == "__main__":
     collect_rarely()

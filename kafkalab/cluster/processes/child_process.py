@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from kafkalab.cluster.processes.frames import RemoteAnswer, RemoteCall, encode_frame, read_frame
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _log = logging.getLogger(__name__)
 

@@ -14,8 +14,8 @@ from enum import Enum, auto
 from typing import IO, Any, Final
 
 from kafkalab.cluster.processes.frames import SHARED_ERRORS, RemoteAnswer, RemoteCall, RemoteError, encode_frame, read_frame
-from kafkalab.cluster.processes.log_format import log_to_stderr
-from kafkalab.cluster.processes.signals import handle_signals
+from kafkalab.common.processes.log_format import log_to_stderr
+from kafkalab.common.processes.signals import handle_signals
 from kafkalab.engine.telemetry.hub import HubSubscription
 from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 

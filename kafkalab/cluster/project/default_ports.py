@@ -6,7 +6,7 @@ from types import MappingProxyType
 from typing import Final
 
 from kafkalab.cluster.plan.ports import is_port_free
-from kafkalab.engine.common.endpoints import LOCALHOST
+from kafkalab.common.endpoints import LOCALHOST
 
 FIRST_PORT: Final = 5_000
 PORT_STEP: Final = 100

@@ -14,8 +14,8 @@ from typing import Final, NamedTuple
 from kafkalab.cluster.containers.env_file import Statement, parse_statements, read_text, rejected_spans
 from kafkalab.cluster.containers.interpolation import interpolate
 from kafkalab.cluster.containers.yaml_lines import as_dotenv
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 
 NOTICES_MAX: Final = 10
 MIXED_ENCODINGS: Final = translatable(

@@ -4,16 +4,16 @@ import os
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from kafkalab.cluster.processes.executables import find_executable
-from kafkalab.cluster.processes.own_commands import commands_directory
-from kafkalab.cluster.processes.variables import path_entries, set_path_entries
-from kafkalab.cluster.processes.virtual_environment import in_project
 from kafkalab.cluster.project.default_ports import FIRST_PORT, PORT_STEP, DefaultPorts
 from kafkalab.cluster.project.dotenv_file import DotenvFile, read_dotenv
 from kafkalab.cluster.project.procfile import Procfile, ProcfileError
 from kafkalab.cluster.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.processes.own_commands import commands_directory
+from kafkalab.common.processes.variables import path_entries, set_path_entries
+from kafkalab.common.processes.virtual_environment import in_project
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 
 ENV_FILE: Final = ".env"
 CLUSTER_PORT: Final = "KAFKALAB_PORT"

@@ -10,10 +10,10 @@ from kafkalab.analysis.remembered import RUNS_MAX
 from kafkalab.cluster.containers.compose.project import FILE_NAMES as COMPOSE_FILE_NAMES
 from kafkalab.cluster.containers.env_file import read_text
 from kafkalab.cluster.errors import HostError
-from kafkalab.cluster.processes.shell import why_not_runnable
 from kafkalab.cluster.project.dotenv_file import MIXED_ENCODINGS
+from kafkalab.common.processes.shell import why_not_runnable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 
 FILE_NAME: Final = "Procfile"
 RELEASE: Final = "release"

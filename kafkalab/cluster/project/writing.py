@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.cluster.processes.executables import find_executable
-from kafkalab.cluster.processes.shell import shell_line_of
-from kafkalab.cluster.processes.virtual_environment import in_project
 from kafkalab.cluster.project.procfile import NAME_LENGTH_MAX, RELEASE
 from kafkalab.cluster.runs.environment import BOOTSTRAP
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.processes.shell import shell_line_of
+from kafkalab.common.processes.virtual_environment import in_project
 
 _ADDRESS: Final = re.compile(rf"(\w+://)?{re.escape(BOOTSTRAP)}")
 _SHELL_NAME: Final = re.compile(r"[A-Za-z_]\w*", re.ASCII)

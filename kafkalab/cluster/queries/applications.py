@@ -12,8 +12,8 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.ledger import LedgerAccess
 from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.listing import Listing
-from kafkalab.engine.common.texts import counted, joined, translatable
+from kafkalab.common.listing import Listing
+from kafkalab.common.texts import counted, joined, translatable
 from kafkalab.engine.server.applications.programs import NameClaims
 from kafkalab.engine.telemetry.applications import ApplicationSummary, Status
 from kafkalab.engine.telemetry.findings import Finding

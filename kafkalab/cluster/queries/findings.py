@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.queries.requests import CapturedRequests, CaptureRefused
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.listing import Listing
-from kafkalab.engine.common.texts import counted, translatable
+from kafkalab.common.listing import Listing
+from kafkalab.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.summary_index import SummaryIndex

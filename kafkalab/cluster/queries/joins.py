@@ -9,7 +9,7 @@ from kafkalab.cluster.arguments import SHOWN_MAX, check_types
 from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.queries.traces import TraceQueries
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.frameworks import instance_of
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey, GroupOffsetKey, TopicKey

@@ -7,7 +7,7 @@ from kafkalab.analysis.ledger.statement import TopicLedger
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.findings import ClientFindings
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 

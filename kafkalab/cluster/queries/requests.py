@@ -9,8 +9,8 @@ from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.application_names import summaries_named
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.listing import Listing
-from kafkalab.engine.common.texts import counted, translatable
+from kafkalab.common.listing import Listing
+from kafkalab.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import UnknownName, api_named
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.server.applications.programs import NameClaims

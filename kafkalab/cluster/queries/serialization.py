@@ -25,8 +25,8 @@ from kafkalab.analysis.why.chain import Chain
 from kafkalab.cluster.command import Command, Settings
 from kafkalab.cluster.nodes.rule_control import AddedRule
 from kafkalab.cluster.query import Query
+from kafkalab.common.listing import Listing
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.listing import Listing
 from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding

@@ -12,7 +12,7 @@ from kafkalab.cluster.nodes.rule_control import WAIT_TIMEOUT_S, RuleControl, che
 from kafkalab.cluster.queries.applications import status_sentence
 from kafkalab.cluster.query import query
 from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.rules import RuleState
 

@@ -11,7 +11,7 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.applications import ApplicationQueries
 from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 

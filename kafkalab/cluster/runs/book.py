@@ -12,7 +12,7 @@ from typing import Final
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.limits import PIDS_MAX, limited
 from kafkalab.cluster.runs.reports import RunAction, RunReply, RunReport, RunRequest
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.server.applications.owners import is_process_alive
 from kafkalab.engine.telemetry import running_clock
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled

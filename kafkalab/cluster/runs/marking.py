@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from kafkalab.cluster.runs.reports import RunReply, RunReport
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.secret_marks import marked
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from kafkalab.cluster.arguments import SHOWN_MAX
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.runs import Run
 

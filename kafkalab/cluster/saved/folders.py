@@ -21,9 +21,9 @@ from kafkalab.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT
 from kafkalab.cluster.plan.layout import FILE_NAME, ClusterPlan, log_dirs_of, remember_plan, remembered_plan
 from kafkalab.cluster.plan.nodes import NodeOptions, Role
 from kafkalab.cluster.secure.folder import copy_security, delete_security
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock, DirLocked
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 

@@ -29,9 +29,9 @@ from kafkalab.cluster.overrides_file import delete_overrides
 from kafkalab.cluster.plan.listeners import DEFAULT_PORT
 from kafkalab.cluster.saved.entry import SavedCluster, digest_of, from_json, to_json
 from kafkalab.cluster.saved.folders import Progress, copy_cluster, delete_cluster, fitted, holds_cluster
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
 
 DEFAULT_KEY: Final = "default"

@@ -8,7 +8,7 @@ from typing import Final
 
 import platformdirs
 
-from kafkalab.engine.common.switches import switch_value
+from kafkalab.common.switches import switch_value
 
 KEEP_OUTPUT: Final = "keep_output"
 """The settings key that controls whether the output of programs is saved beside the cluster's data."""

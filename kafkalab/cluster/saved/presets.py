@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 
 @dataclass(frozen=True, slots=True)

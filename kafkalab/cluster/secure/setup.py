@@ -23,10 +23,10 @@ from kafkalab.cluster.plan.listeners import (
 )
 from kafkalab.cluster.secure.folder import MARKER_FILE, NODE_USER, write_file
 from kafkalab.cluster.secure.keys import Keys, java_settings, librdkafka_settings, password_of, write_client_files
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, LOOPBACK_IPV6, is_wildcard
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, LOOPBACK, LOOPBACK_IPV6, is_wildcard
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.principal import ANONYMOUS, USER

@@ -10,7 +10,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.partition_requests import checked
 from kafkalab.cluster.admin import AdminClient
 from kafkalab.cluster.plan.access import AccessSetup
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS, SaltedPassword
 from kafkalab.engine.protocol.apis import ApiKey
 

@@ -38,13 +38,13 @@ from kafkalab.cluster.plan.listeners import (
 )
 from kafkalab.cluster.plan.ports import PORT_MAX, free_ports
 from kafkalab.cluster.plan.settings import OWNED_KEYS
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, BrokerConfig, ConfigError, refuse_promises_of_safety
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
 from kafkalab.engine.common.config.providers import fill_variables
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
 from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.common.metadata_mode import MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec

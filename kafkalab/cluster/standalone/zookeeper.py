@@ -9,10 +9,10 @@ from typing import Final
 from kafkalab.cluster.plan.ensemble import CLIENT_ADDRESS, SERVER_KEYS, EnsembleOptions
 from kafkalab.cluster.plan.listeners import checked_host
 from kafkalab.cluster.plan.ports import PORT_MAX
+from kafkalab.common.endpoints import LOCALHOST, ZOOKEEPER_PEER_LISTENER, Endpoint
+from kafkalab.common.text_files import decode_text
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import LOCALHOST, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.text_files import decode_text
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
 

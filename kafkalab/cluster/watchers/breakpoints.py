@@ -13,8 +13,8 @@ from kafkalab.cluster.nodes.runner import Runner
 from kafkalab.cluster.plan.layout import BROKER
 from kafkalab.cluster.processes.child_process import ChildEnded
 from kafkalab.cluster.watchers.paused_processes import PausedProcesses, Probe
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.holds import HeldClients
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.running_clock import running_s

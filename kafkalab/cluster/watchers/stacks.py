@@ -11,8 +11,8 @@ import psutil
 from kafkalab.analysis.stacks.schedule import SampleSchedule, StalledProcess
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.node_supervisor import wall_ms
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.switches import switch_value
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import StackSampled
 from kafkalab.engine.telemetry.findings import Finding

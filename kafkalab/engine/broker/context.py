@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Protocol
 
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.common.acls import CLUSTER_NAME, AclOperation, ResourceType
-from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.security.principal import ANONYMOUS, Principal

@@ -4,10 +4,10 @@ import logging
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.response_errors import FoundError, find_errors
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS

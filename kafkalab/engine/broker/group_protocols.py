@@ -6,11 +6,11 @@ feature level.
 
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.endpoints import address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.context import RequestContext
-from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import upgrade_command
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.metadata_records import IN_MIGRATION
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 

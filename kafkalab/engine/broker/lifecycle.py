@@ -12,12 +12,12 @@ from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from typing import TYPE_CHECKING, Final, Protocol
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
+from kafkalab.common.texts import one_line
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.record.batch import Record
 
 TEXT_SHOWN_MAX: Final = 200

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from ipaddress import ip_address
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.acls import (
     CLUSTER_NAME,
     OPERATIONS,
@@ -16,7 +17,6 @@ from kafkalab.engine.common.acls import (
     acl_host,
     host_range,
 )
-from kafkalab.engine.common.texts import translatable
 
 TEXT_BYTES_MAX: Final = 32_767
 

@@ -9,8 +9,8 @@ member left.
 
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.elections import PartitionElections
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import BrokerRegistration, MetadataImage

@@ -12,9 +12,9 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig, warning_of
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.common.topic_names import ANY_FILE_NAME, FileNames
 from kafkalab.engine.controller import brokers

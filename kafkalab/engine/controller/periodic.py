@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.controller.elections import ELECTIONS_PER_PASS_MAX, PartitionElections
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, Plan

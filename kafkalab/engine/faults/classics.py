@@ -5,7 +5,7 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.faults.rule_checks import CONDITIONS, InvalidRule, checked
 from kafkalab.engine.faults.subjects import conditions_of
 from kafkalab.engine.protocol.names import api_named, nearest

@@ -11,10 +11,10 @@ from functools import partial
 from itertools import islice
 from typing import Any, Final
 
+from kafkalab.common.switches import switch_value
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.secrets import is_secret_config
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.rule_checks import INT32_MAX, InvalidRule, check_number
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema

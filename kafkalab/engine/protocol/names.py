@@ -3,8 +3,8 @@
 import difflib
 from collections.abc import Iterable
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 
 

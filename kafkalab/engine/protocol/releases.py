@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, METADATA_VERSION_FEATURE
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served, served_on_zookeeper
 from kafkalab.engine.protocol.names import UnknownName
 from kafkalab.engine.protocol.release_table import CHANGES, RELEASES

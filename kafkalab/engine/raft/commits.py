@@ -9,8 +9,8 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.listener import RaftListener
 from kafkalab.engine.raft.metadata_log import committed_batches

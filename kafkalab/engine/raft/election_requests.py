@@ -9,9 +9,9 @@ import uuid
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.raft import messages
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.elections import Elections

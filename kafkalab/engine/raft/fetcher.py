@@ -9,8 +9,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.network import Network

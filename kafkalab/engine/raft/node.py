@@ -21,7 +21,7 @@ import uuid
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft.addresses import AddressBook

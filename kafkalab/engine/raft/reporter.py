@@ -1,7 +1,7 @@
 """Reports a quorum member's events and state to telemetry."""
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import METADATA_TOPIC, uuid_to_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.raft.quorum_state import QuorumState
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog

@@ -16,9 +16,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Final, Protocol
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import ZERO_UUID
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.log.partition.validator import UnexpectedOffset
 from kafkalab.engine.protocol.apis import ApiKey

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from kafkalab.engine.common.endpoints import Address
+    from kafkalab.common.endpoints import Address
     from kafkalab.engine.metadata.image import MetadataImage
     from kafkalab.engine.protocol.messages import FetchResponse
 

@@ -5,7 +5,7 @@ display.
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.log.compaction.cleaner import CleaningRequest
 from kafkalab.engine.log.pieces import LogPiece, read_piece
 from kafkalab.engine.telemetry.cleaner_wording import why_limited, why_stopped

@@ -7,7 +7,7 @@ is reported once per interval.
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.common.endpoints import Address, address_text
+from kafkalab.common.endpoints import Address, address_text
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.security.failures import HandshakeError, shown
 from kafkalab.engine.telemetry.events import HandshakeFailed

@@ -13,9 +13,9 @@ from types import MappingProxyType
 from typing import Final, NamedTuple
 from urllib.parse import urlsplit
 
+from kafkalab.common.text_files import decode_text
+from kafkalab.common.words import split_java_options
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.text_files import decode_text
-from kafkalab.engine.common.words import split_java_options
 
 JAAS_CONFIG: Final = "sasl.jaas.config"
 _JAAS_OPTION: Final = "-Djava.security.auth.login.config="

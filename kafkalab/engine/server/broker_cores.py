@@ -5,6 +5,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.handlers import BROKER_HANDLERS
@@ -17,7 +18,6 @@ from kafkalab.engine.broker.topic_creation import TopicCreation
 from kafkalab.engine.broker.transaction_verifier import TransactionVerifier
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
 from kafkalab.engine.coordinator.share.client import ShareStateClient

@@ -16,9 +16,10 @@ import struct
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, Literal, Protocol, cast
 
+from kafkalab.common.endpoints import CONTROLLER_LISTENER
+from kafkalab.common.socket_options import set_socket_option
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.router import Router
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol import codec
@@ -30,7 +31,6 @@ from kafkalab.engine.server.frame_counter import FrameCounter
 from kafkalab.engine.server.ledger_account import ACCOUNTED_APIS, LedgerAccount
 from kafkalab.engine.server.receipt import SILENCE_MS, Receipt
 from kafkalab.engine.server.relay_header import Origin
-from kafkalab.engine.server.socket_options import set_socket_option
 from kafkalab.engine.server.tap import Tap
 from kafkalab.engine.telemetry.ring import ClosingCause
 

@@ -18,10 +18,10 @@ from collections import Counter, deque
 from ipaddress import ip_address
 from typing import Final, Protocol
 
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, is_loopback
+from kafkalab.common.texts import counted
 from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.common.config import BrokerConfig, connection_overrides
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, is_loopback
-from kafkalab.engine.common.texts import counted
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import MetadataImage
 

@@ -8,7 +8,7 @@ import logging
 from collections.abc import Callable
 from typing import Final, cast
 
-from kafkalab.engine.common.endpoints import Entrance
+from kafkalab.common.endpoints import Entrance
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.server.listener import ListeningPort
 from kafkalab.engine.server.relay_header import BadHeader, Origin, parse_header

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, SUPPORTED_FEATURES
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 
 _UNKNOWN: Final = (0, 0)

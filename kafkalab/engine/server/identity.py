@@ -1,7 +1,7 @@
 """The configs that identify a node. Kafka reads them from ``server.properties``; KafkaLab sets them for each node."""
 
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, address_text
 from kafkalab.engine.common.config.lists import split_like_java
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_spec import NodeSpec

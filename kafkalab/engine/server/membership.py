@@ -4,6 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Protocol
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.error_numbers import explain
 from kafkalab.engine.broker.handlers import handlers_of
@@ -11,7 +12,6 @@ from kafkalab.engine.broker.lifecycle import BrokerLifecycle
 from kafkalab.engine.broker.router import Forward, Router
 from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.ids import random_uuid
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.apis import served

@@ -8,17 +8,17 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.endpoints import address_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
 from kafkalab.engine.broker.rules.gate import RuleGate
 from kafkalab.engine.broker.step_gates import Gate, StepGates
 from kafkalab.engine.broker.topic_creation import TopicCreation
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.holds import Holds
 from kafkalab.engine.common.ids import METADATA_PARTITION, ZERO_UUID
 from kafkalab.engine.common.metadata_mode import MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.coordinator.group import GroupCoordinator
 from kafkalab.engine.faults.disk import DiskFault

@@ -4,10 +4,11 @@ import logging
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, Address, Endpoint
 from kafkalab.engine.broker.controller_channel import ControllerChannel, LeaderSource
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.rules.gate import RuleGate
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Address, Endpoint
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.network import Network
@@ -15,7 +16,6 @@ from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.security.protocols import SecurityProtocol, protocol_of
 from kafkalab.engine.server.applications.identification import Identification
 from kafkalab.engine.server.applications.sockets import ClientSocket
-from kafkalab.engine.server.bind_addresses import bind_addresses
 from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas

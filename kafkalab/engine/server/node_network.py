@@ -8,11 +8,11 @@ from collections import deque
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Final, cast
 
+from kafkalab.common.socket_options import set_socket_option
 from kafkalab.engine.common.time import Timer
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.server.faulty_links import NodeLinks
-from kafkalab.engine.server.socket_options import set_socket_option
 
 log = logging.getLogger(__name__)
 

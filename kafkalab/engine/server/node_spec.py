@@ -4,8 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from kafkalab.engine.broker.step_gates import Gate
-from kafkalab.engine.common.endpoints import (
+from kafkalab.common.endpoints import (
     BROKER_LISTENER,
     CONTROLLER_LISTENER,
     ZOOKEEPER_LISTENER,
@@ -14,6 +13,7 @@ from kafkalab.engine.common.endpoints import (
     Endpoint,
     Entrance,
 )
+from kafkalab.engine.broker.step_gates import Gate
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.breakpoints import ProcessState
 from kafkalab.engine.telemetry.client_reports import StreamsReport

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import PureWindowsPath
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.passwords import find_passwords
-from kafkalab.engine.common.texts import abridged
+from kafkalab.common.passwords import find_passwords
+from kafkalab.common.texts import abridged
 from kafkalab.engine.telemetry.events import Event
 
 Language = Literal["python", "java", "node", "go", "dotnet"]

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange
 from kafkalab.engine.telemetry.identity import recorded_name
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, Rule, RuleChanged, RuleHit
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import SecretMark

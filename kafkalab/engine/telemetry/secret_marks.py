@@ -6,7 +6,7 @@ reads the values from the marked text. A value that was never printed stays in t
 
 from typing import Final
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import MarkedField, PrintedException, SecretMark, StackSample
 from kafkalab.engine.telemetry.runs import OutputLine
 

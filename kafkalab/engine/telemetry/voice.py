@@ -4,7 +4,7 @@ import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from kafkalab.engine.common.texts import counted
+from kafkalab.common.texts import counted
 from kafkalab.engine.telemetry.events import Event
 
 

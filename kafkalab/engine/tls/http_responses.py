@@ -8,7 +8,7 @@ from http.client import HTTPResponse, IncompleteRead
 from typing import Final
 from urllib.error import HTTPError
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 BUSY_STATUSES: Final = frozenset({HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE})
 RETRIES_MAX: Final = 3

@@ -11,9 +11,9 @@ from urllib.error import HTTPError, URLError
 from urllib.parse import quote_plus, urlencode, urlsplit
 from urllib.request import Request, url2pathname, urlopen
 
+from kafkalab.common.switches import switch_value
+from kafkalab.common.text_files import as_utf8
 from kafkalab.engine.common.config.definition import ConfigError
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.engine.tls.contexts import https_context
 from kafkalab.engine.tls.http_responses import body_chunks, retry_while_busy
 

@@ -16,8 +16,8 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 from cryptography.hazmat.primitives.serialization import Encoding, load_der_private_key, load_pem_private_key, pkcs12
 
+from kafkalab.common.text_files import as_utf8
 from kafkalab.engine.common.config.definition import ConfigError
-from kafkalab.engine.common.text_files import as_utf8
 from kafkalab.engine.tls import jks
 from kafkalab.engine.tls.certificates import KeyEntry, chain_of
 from kafkalab.engine.tls.trust_marks import marked_certificates

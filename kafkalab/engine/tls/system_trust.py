@@ -3,7 +3,7 @@
 import os
 import ssl
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 
 def system_context() -> ssl.SSLContext:

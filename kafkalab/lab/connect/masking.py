@@ -4,10 +4,10 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.passwords import MASK, find_passwords, merged
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.secrets import SOUNDS_SECRET
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.passwords import MASK, find_passwords, merged
-from kafkalab.engine.common.texts import translatable
 
 PLUGIN_SETTING: Final = "connector.class"
 QUOTED_LENGTH_MIN: Final = 4

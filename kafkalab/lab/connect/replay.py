@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple
 import msgspec
 
 from kafkalab.analysis.connect_records import CONFIG_KEY, MALFORMED, STATUS_KEY, Store, read_offset_key
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.connect.connectors import UNASSIGNED, Connector, RunStatus
 from kafkalab.lab.connect.masking import PLUGIN_SETTING, PasswordMasker
 from kafkalab.lab.connect.rest import as_json

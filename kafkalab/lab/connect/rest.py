@@ -9,7 +9,7 @@ import msgspec
 
 from kafkalab.cluster.java.rest import WorkerError, WorkerRest, connector_path, parse_url
 from kafkalab.cluster.plan.own_addresses import is_own_address
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.connect.connectors import PAUSED, STOPPED, Connector, RunStatus
 from kafkalab.lab.connect.masking import PLUGIN_SETTING
 

@@ -15,7 +15,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.login import Login
 from kafkalab.cluster.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.connect.connectors import Connector
 from kafkalab.lab.connect.internal_topics import TopicFinder, TopicTail
 from kafkalab.lab.connect.masking import PasswordMasker

@@ -21,7 +21,9 @@ from kafkalab.cluster.arguments import SHOWN_MAX
 from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.cluster.queries.serialization import encode
 from kafkalab.cluster.snapshot import ClusterSnapshot
-from kafkalab.engine.common.listing import Listing
+from kafkalab.common.listing import Listing
+from kafkalab.common.web.guards import Guard, read_body
+from kafkalab.common.web.threads import CallThreads
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.lab.control.arguments import InvalidRequest, from_json, from_strings, from_text_command
 from kafkalab.lab.control.client import NOTICE_HEADER
@@ -32,8 +34,6 @@ from kafkalab.lab.control.queries import ControlQueries, RequestPage
 from kafkalab.lab.control.text import result_text
 from kafkalab.records.writing.outcome import as_host_error
 from kafkalab.version import __version__
-from kafkalab.web.guards import Guard, read_body
-from kafkalab.web.threads import CallThreads
 
 if TYPE_CHECKING:
     from kafkalab.lab.control.service import ControlService

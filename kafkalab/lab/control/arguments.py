@@ -12,8 +12,8 @@ import msgspec
 from kafkalab.cluster.arguments import SHOWN_MAX
 from kafkalab.cluster.command import Command, Kind
 from kafkalab.cluster.queries.serialization import convert_arguments
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.text_files import as_utf8
+from kafkalab.common.switches import switch_value
+from kafkalab.common.text_files import as_utf8
 from kafkalab.lab.control.guesses import SIMILARITY_MIN
 from kafkalab.lab.control.operations import OPERATIONS, Operation
 

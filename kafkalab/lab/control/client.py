@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Final, Self
 from urllib.parse import urlsplit
 
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.lab.control.contract import API_VERSION, VERSION_MISMATCH
 from kafkalab.version import __version__
 

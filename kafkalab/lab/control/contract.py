@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 API_VERSION: Final = 1
 URL_VARIABLE: Final = "KAFKALAB_URL"

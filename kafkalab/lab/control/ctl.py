@@ -16,7 +16,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING, Final, NamedTuple, NoReturn
 from urllib.parse import unquote
 
-from kafkalab.engine.common.terminal_output import escape_output, unescaped, write_utf8
+from kafkalab.common.terminal_output import escape_output, unescaped, write_utf8
 from kafkalab.lab.control.client import NOTICE_HEADER, WRITES, ControlClient, ControlError
 from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.lab.control.ctl_tasks import TASKS
@@ -178,7 +178,7 @@ def _tell(command: str, message: str) -> None:
 
 
 def _fail(command: str, message: str, status: int) -> NoReturn:
-    from kafkalab.engine.common.known_secrets import own_secrets
+    from kafkalab.common.known_secrets import own_secrets
 
     _tell(command, own_secrets().mask(message))
     sys.exit(status)

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from kafkalab.engine.common.help_layout import entry, paragraph
+from kafkalab.common.help_layout import entry, paragraph
 from kafkalab.lab.control.arguments import operation_named, usage
 from kafkalab.lab.control.ctl_tasks import TASKS
 from kafkalab.lab.control.operations import OPERATIONS, Operation

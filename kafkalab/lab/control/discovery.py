@@ -13,7 +13,7 @@ from typing import Final
 
 import platformdirs
 
-from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.common.endpoints import LOOPBACK
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
 from kafkalab.lab.control.contract import API_VERSION, VERSION_MISMATCH
 from kafkalab.version import __version__

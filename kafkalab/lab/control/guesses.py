@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.common.known_secrets import own_secrets
 from kafkalab.lab.control.ctl_tasks import TASKS
 
 SIMILARITY_MIN: Final = 0.8

@@ -3,7 +3,7 @@
 from typing import Final
 
 from kafkalab.analysis.joins.results import STATUS_WORDS, ComparedKey, JoinInput, JoinReport, KeyComparison, KeyPosition
-from kafkalab.engine.common.texts import counted, one_line
+from kafkalab.common.texts import counted, one_line
 from kafkalab.lab.control.table import table
 from kafkalab.records.streams.wording import event_time
 

@@ -19,10 +19,10 @@ from kafkalab.cluster.host_facts import HostFacts
 from kafkalab.cluster.interface import ClusterProxy
 from kafkalab.cluster.queries.serialization import decode_result, encode
 from kafkalab.cluster.snapshot import keys_of_host
+from kafkalab.common.endpoints import ListenerReach
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.control.client import ControlClient, ControlError, timeout_of

@@ -21,8 +21,8 @@ from kafkalab.cluster.query import query
 from kafkalab.cluster.runs.environment import ClusterEnvironment
 from kafkalab.cluster.runs.marking import marked_report
 from kafkalab.cluster.runs.reports import RunReply, RunReport
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaProgram
 from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.lab.control.records import RecordRoutes

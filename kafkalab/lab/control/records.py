@@ -14,8 +14,8 @@ from msgspec import UNSET, Meta, Raw, UnsetType
 
 from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.cluster.query import query
-from kafkalab.engine.common.listing import Listing
-from kafkalab.engine.common.texts import joined, one_line
+from kafkalab.common.listing import Listing
+from kafkalab.common.texts import joined, one_line
 from kafkalab.lab.control.guesses import SIMILARITY_MIN
 from kafkalab.records.exact_json import read_json, write_json
 from kafkalab.records.exchange import FOUND_MAX, TIMEOUT_S

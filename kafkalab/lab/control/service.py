@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.host_facts import HostFacts
 from kafkalab.cluster.reset import ClusterReset
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
+from kafkalab.common.web.listener import HttpListener, bind_failure, failed_address
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
 from kafkalab.version import __version__
-from kafkalab.web.listener import HttpListener, bind_failure, failed_address
 
 if TYPE_CHECKING:
     from kafkalab.analysis.why.history import EventHistory
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor
     from kafkalab.cluster.options import ClusterOptions
     from kafkalab.cluster.runs.book import RunBook
-    from kafkalab.engine.common.endpoints import ListenerReach
+    from kafkalab.common.endpoints import ListenerReach
 
 _log = logging.getLogger(__name__)
 

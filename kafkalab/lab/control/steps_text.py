@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.stepping.wording import elapsed_text, fact_text, step_summary, waiting_text
-from kafkalab.engine.common.texts import abridged, one_line
+from kafkalab.common.texts import abridged, one_line
 from kafkalab.engine.telemetry.stepping import Step, SteppedRecord, Steps
 
 STEPS_SHOWN: Final = 5

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.texts import one_line
 
 
 def table(header: str, rows: Iterable[Sequence[object]]) -> str:

@@ -17,8 +17,8 @@ from kafkalab.analysis.trace.wording import record_lines, trace_lines
 from kafkalab.cluster.nodes.rule_control import AddedRule
 from kafkalab.cluster.queries.serialization import encode
 from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot, TopicSnapshot
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.texts import one_line
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.findings import Finding

@@ -15,7 +15,7 @@ from kafkalab.client.errors import ClientError
 from kafkalab.cluster.commands.logs import LogCommands
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import TopicSnapshot, build_topic_snapshot
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ConnectionKey, ConnectionLevel, SegmentsLevel
 from kafkalab.lab.workload.ownership import TopicIds
 from kafkalab.lab.workload.programs.presets import SAMPLE_CONSUMERS

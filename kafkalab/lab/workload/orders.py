@@ -12,7 +12,7 @@ from kafkalab.client.errors import ClientError
 from kafkalab.cluster.command import Call, Command, Settings, command, commands_of
 from kafkalab.cluster.commands.cluster import setting_text
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry.running_clock import running_s
 from kafkalab.lab.workload.programs.program import ClientProgram, ProgramState

@@ -19,7 +19,7 @@ from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.metadata import parse_bootstrap_servers
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.cluster.data_dir.traffic_state import TrafficStore
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.lab.workload.ownership import (
     TopicIds,

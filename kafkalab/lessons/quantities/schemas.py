@@ -5,7 +5,7 @@ import json
 from typing import Any, Final
 
 from kafkalab.analysis.schema_ids import subject_of
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.records import matching_records
 from kafkalab.lessons.quantities.table import Value, quantity

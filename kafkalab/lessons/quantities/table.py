@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 
 Value = int | float | str | tuple[int | str, ...] | None
 """A value that a lesson reads from the cluster, or None if there is no such value."""

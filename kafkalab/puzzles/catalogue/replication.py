@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.puzzles import goals, terms
 from kafkalab.puzzles.puzzle import Fix, Puzzle
 from kafkalab.puzzles.setup import ACKS_ALL, Budget, Setup

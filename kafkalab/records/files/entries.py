@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from itertools import chain, islice
 from typing import Any, Final, NamedTuple, Self
 
-from kafkalab.engine.common.text_files import encoding_of
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.text_files import encoding_of
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, read_json_at
 from kafkalab.records.files import tables
 from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, at_line

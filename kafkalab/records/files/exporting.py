@@ -13,8 +13,8 @@ from typing import IO, Any, Final
 from kafkalab.analysis.schema_ids import SchemaHeader, schema_header
 from kafkalab.client.errors import Cancelled
 from kafkalab.client.transport import CANCELLED
-from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.common.whole_file import whole_file
+from kafkalab.common.texts import translatable
+from kafkalab.common.whole_file import whole_file
 from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json

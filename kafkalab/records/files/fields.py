@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta, timezone
 from functools import lru_cache
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import header_name
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.files.exporting import COLUMNS

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.analysis.schema_ids import PARTS
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats import FormatKind, guess
 from kafkalab.records.formats.frames import has_schema_id
 from kafkalab.records.writing.conventions import Conventions

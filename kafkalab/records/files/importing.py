@@ -10,7 +10,7 @@ from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing, contextmanager
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.files import formulas, layouts, spreadsheets
 from kafkalab.records.files.cells import CellTypes
 from kafkalab.records.files.entries import Entry, EntryReader

@@ -5,7 +5,7 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.files import tables
 from kafkalab.records.files.entries import Entry

@@ -7,7 +7,7 @@ from typing import Final, Self
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
 from kafkalab.engine.record.compression import CODEC_BY_NAME, Codec

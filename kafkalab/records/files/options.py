@@ -5,7 +5,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats import FormatChoice, FormatError
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.writing.producer import NewRecord

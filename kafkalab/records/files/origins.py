@@ -10,7 +10,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Any, Final, TypeGuard
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.files.options import FileRefusal, Matter
 from kafkalab.records.formats import FormatError

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.files.entries import EntryReader
 from kafkalab.records.files.fields import describes_record, field_name

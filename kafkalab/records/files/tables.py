@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.files.fields import describes_record
 from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, at_line
 from kafkalab.records.formats.schema import brief

@@ -8,8 +8,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.avro_parsing import parse_schema
 from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, AvroRecord, AvroSource, Bytes, LimitError, NoExampleError, Sink, Sketch

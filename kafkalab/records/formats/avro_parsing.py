@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats import avro_types
 from kafkalab.records.formats.avro_types import AvroType
 from kafkalab.records.formats.base import FormatError

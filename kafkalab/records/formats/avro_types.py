@@ -16,7 +16,7 @@ from decimal import Decimal
 from typing import Any, Final
 from uuid import UUID
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, encode_varint, read_varint
 from kafkalab.records.formats import avro_logical
 from kafkalab.records.formats.base import FormatError

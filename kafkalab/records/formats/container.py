@@ -10,8 +10,8 @@ from typing import Any, Final
 
 import cramjam
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import read_varint
 from kafkalab.engine.record.compression import Codec, LargeRecords, decompress
 from kafkalab.records.exact_json import write_json

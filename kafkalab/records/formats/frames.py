@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from uuid import UUID
 
 from kafkalab.analysis.schema_ids import schema_header
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.protobuf_wire import MalformedMessage, read_unsigned
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import FRAME_BYTES, schema_id_of

@@ -17,7 +17,7 @@ from jsonschema import ValidationError, validators
 from jsonschema.exceptions import best_match
 from referencing import Registry
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.json_documents import DRAFTS, Documents, Draft
 from kafkalab.records.formats.json_patterns import matches
 from kafkalab.records.formats.schema import brief, brief_json

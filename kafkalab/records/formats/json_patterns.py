@@ -13,7 +13,7 @@ from typing import Any, Final
 
 import re2
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, brief
 

@@ -10,7 +10,7 @@ from urllib.parse import unquote, urlsplit
 from jsonschema.exceptions import UnknownType
 from referencing.exceptions import Unresolvable
 
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.json_checks import Check, explained
 from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas, missing_target

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final, Protocol, cast
 
 from kafkalab.analysis.schema_ids import SchemaSource
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.base import FormatError, FormatKind
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.schema import Schema, brief, file_text, without_comments

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import msgpack
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.plain import HEX, PARSED_BYTES_MAX, parse_json

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from kafkalab.analysis.schema_ids import SchemaHeader, SchemaId
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of

@@ -3,7 +3,7 @@
 import re
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import abridged, translatable
+from kafkalab.common.texts import abridged, translatable
 from kafkalab.records.exact_json import JsonError, RepeatedNameError, read_json
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.python_data import NativeJson

@@ -17,7 +17,7 @@ from typing import Final, NamedTuple
 from google.protobuf.descriptor_pb2 import DescriptorProto, FileDescriptorProto, FileDescriptorSet
 
 from kafkalab.cluster.processes.child_process import python_environment
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.proto_source import MAP_ENTRY_STAND_IN, ProtoSource
 from kafkalab.records.formats.schema import brief

@@ -6,7 +6,7 @@ import struct
 from collections.abc import Iterator
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, LENGTH, MalformedMessage, read_fields
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import Decoded, FormatError

@@ -19,7 +19,7 @@ from google.protobuf.descriptor import FieldDescriptor as Field
 from google.protobuf.message import DecodeError
 from google.protobuf.unknown_fields import UnknownFieldSet
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.primitives import uvarint
 from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, LENGTH, MalformedMessage, read_fields
 from kafkalab.records.formats.base import FormatError

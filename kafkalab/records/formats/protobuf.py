@@ -17,8 +17,8 @@ from google.protobuf import descriptor_pool, message_factory
 from google.protobuf.descriptor_pb2 import FileDescriptorProto, FileDescriptorSet
 from google.protobuf.message import DecodeError, EncodeError, Message
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import encode_varint, read_varint
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import FormatError

@@ -3,7 +3,7 @@
 from importlib.util import find_spec
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats import proto_fields
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of

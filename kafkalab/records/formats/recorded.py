@@ -6,7 +6,7 @@ from functools import lru_cache
 import msgspec
 
 from kafkalab.analysis.schema_ids import SchemaId, SchemaSource
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.base import FormatError, RegistryAddress
 from kafkalab.records.formats.languages import parse_source
 from kafkalab.records.formats.schema import Schema

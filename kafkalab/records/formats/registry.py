@@ -16,7 +16,7 @@ from urllib.error import HTTPError
 from urllib.parse import quote, unquote, urlsplit
 
 from kafkalab.analysis.schema_ids import SchemaId, SchemaSource
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.tls.http_responses import BUSY_STATUSES, TruncatedResponse, body_chunks, retry_while_busy
 from kafkalab.engine.tls.system_trust import explain_untrusted, system_context
 from kafkalab.records.formats.base import FormatError, RegistryAddress

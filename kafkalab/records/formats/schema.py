@@ -5,8 +5,8 @@ from abc import ABC, abstractmethod
 from pathlib import Path
 from typing import Any, ClassVar, Final, NamedTuple
 
-from kafkalab.engine.common.text_files import encoding_of
-from kafkalab.engine.common.texts import edited, translatable
+from kafkalab.common.text_files import encoding_of
+from kafkalab.common.texts import edited, translatable
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, Final
 
 from kafkalab.analysis.schema_ids import SchemaHeader
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import STREAMS
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import streams_layouts as layouts

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from kafkalab.analysis.findings.partitioners import MURMUR2
 from kafkalab.analysis.joins.inputs import Join
 from kafkalab.analysis.joins.results import Status
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.joins.matching import Match
 from kafkalab.records.joins.reading import TopicKeys
 from kafkalab.records.joins.spellings import Speller, differ_in_schema_id

@@ -12,7 +12,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_streams_topic
 from kafkalab.records.joins.matching import Match, Matcher
 from kafkalab.records.joins.reading import RECORDS_MAX, TopicKeys, read_keys

@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.analysis.joins.inputs import Join
 from kafkalab.analysis.joins.results import Basis, ComparedKey, JoinInput, KeyComparison, KeyTiming, Role
 from kafkalab.analysis.trace.wording import duration_words
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.joins.causes import Causes
 from kafkalab.records.joins.matching import Match
 from kafkalab.records.joins.reading import TopicKeys

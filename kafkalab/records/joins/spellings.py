@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import abridged, one_line, translatable
+from kafkalab.common.texts import abridged, one_line, translatable
 from kafkalab.records.decoding import Decoder, compact_json
 from kafkalab.records.formats import FormatKind
 from kafkalab.records.formats.frames import Framing, frame_of

@@ -6,7 +6,7 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.joins.results import KeyPosition, KeyTiming
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.streams_layouts import TIMES
 from kafkalab.records.streams.wording import exact_span
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.record.batch import (
     BATCH_LENGTH_MIN,
     CODEC_MASK,

@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError, Unsupported
 from kafkalab.client.transactions import list_transactions
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import BatchHeader, read_header
 from kafkalab.engine.record.control import ControlType, decode_key
 from kafkalab.records.reading.batches import Chunk, Fetched

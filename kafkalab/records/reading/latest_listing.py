@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.client.errors import TimedOut
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.reading.latest_values import LatestValues
 from kafkalab.records.reading.listing import TAIL_WORK_MAX_S, Listing
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, Logs

@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.client.errors import Cancelled, ClientError, TimedOut
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import NO_LEADER, Logs, covered, open_logs
 from kafkalab.records.reading.query import RecordQuery, Start, Status

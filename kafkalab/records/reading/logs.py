@@ -10,9 +10,9 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, ClientError, ConnectionFailed, TimedOut, check
 from kafkalab.client.fetching import FetchPosition, emptied_by_compaction, send_fetch, stable_end
 from kafkalab.client.offsets import EARLIEST, LATEST, list_offsets
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.reader import PartitionReader
 from kafkalab.records.reading.batches import Fetched
 from kafkalab.records.reading.query import RecordQuery, Start

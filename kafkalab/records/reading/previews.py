@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Any, Final
 
 from kafkalab.analysis.dead_letters import dead_letter_of
-from kafkalab.engine.common.texts import edited, joined
+from kafkalab.common.texts import edited, joined
 from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats import guess

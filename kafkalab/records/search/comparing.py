@@ -11,8 +11,8 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any, Final
 
-from kafkalab.analysis.amounts import NUMBER, read_number
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.amounts import NUMBER, read_number
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import DIGITS_MAX, write_json
 from kafkalab.records.search.syntax import Comparison, FilterError
 from kafkalab.records.times import TimeError, parse_duration, parse_time

@@ -14,7 +14,7 @@ import jmespath
 from jmespath.exceptions import JMESPathTypeError
 from jmespath.functions import Functions
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import DIGITS_MAX, JsonError, read_json
 from kafkalab.records.search.comparing import number_in, text_of
 from kafkalab.records.search.syntax import QUOTED, FilterError, quote

@@ -12,9 +12,9 @@ from typing import Any, Final, NamedTuple
 
 import re2
 
-from kafkalab.analysis.amounts import read_number, read_size
+from kafkalab.common.amounts import read_number, read_size
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.patterns import PROGRAM_SIZE_MAX
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.formats import guess

@@ -9,7 +9,7 @@ from contextlib import suppress
 from copy import deepcopy
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatError, open_format

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
     from lark import Lark, Token, Tree

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.search.syntax import FIELDS, LENGTH_MAX, QUOTED, Comparison, FilterError, comparisons, parse, quote
 
 _ROOT_SIMILARITY_MIN: Final = 0.8

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup, restores_from
 from kafkalab.engine.telemetry.identity import framework_name, is_named

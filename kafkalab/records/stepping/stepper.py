@@ -12,7 +12,7 @@ from kafkalab.analysis.stepping.wording import SHARE_REFUSAL
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.gate_control import GateControl
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
 from kafkalab.engine.telemetry.identity import application_labels, is_named

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError, InvalidArgument
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.frameworks import GLOBAL_CONSUMER, instance_of, store_of
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey, GroupOffsetKey
 from kafkalab.engine.telemetry.streams import StreamsFacts

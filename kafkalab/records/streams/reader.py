@@ -9,7 +9,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import ClientError
 from kafkalab.client.groups import committed_offsets
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.reading.logs import FetchedLogs

@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from kafkalab.engine.common.texts import joined, one_line, translatable
+from kafkalab.common.texts import joined, one_line, translatable
 from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.records.formats.streams_layouts import TimedKey
 from kafkalab.records.streams.kinds import StoreKind

@@ -11,8 +11,8 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.metadata import PartitionMetadata, TopicMetadata
 from kafkalab.client.offsets import EARLIEST, LATEST, ListedOffset, list_offsets
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import METADATA_TOPIC, TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.logs import NO_LEADER, Logs, NotReturned
 from kafkalab.records.reading.query import RecordedPartition
 from kafkalab.records.reading.recorded import RecordedLogs

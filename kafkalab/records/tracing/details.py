@@ -11,7 +11,7 @@ from kafkalab.analysis.dead_letters import dead_letter_of
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs, Logs
 from kafkalab.records.reading.previews import detail_of
 from kafkalab.records.reading.recorded import RecordedLogs

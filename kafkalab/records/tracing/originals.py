@@ -13,7 +13,7 @@ from decimal import Decimal, InvalidOperation
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.tracing.values import is_correlation_header, trace_id_in
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import count
 from typing import NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, open_format
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records

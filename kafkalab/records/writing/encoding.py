@@ -7,7 +7,7 @@ from typing import Final
 from uuid import UUID
 
 from kafkalab.analysis.schema_ids import Part, subject_of
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.format_kinds import WRITABLE_NAMES
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress, open_format

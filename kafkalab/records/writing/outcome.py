@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.writing.producer import Producer
 
 NOTHING_WRITTEN: Final = translatable("Nothing was written.")

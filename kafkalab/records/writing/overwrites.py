@@ -7,8 +7,8 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import Cancelled, ClientError
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, PartitionUnavailable
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord, TransactionStatus

@@ -11,8 +11,8 @@ from typing import Final, Literal
 from kafkalab.analysis.dead_letters import DeadLetter, Origin, dead_letter_of, failure_headers_of, guessed_topic, kept_headers
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import TopicMetadata
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.logs import PartitionUnavailable
 from kafkalab.records.record import ListedRecord, TransactionStatus

@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.schema_ids import HEADER_NAMES, schema_header
 from kafkalab.client.client import KafkaClient
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatError, FormatKind, guess, open_format
 from kafkalab.records.formats.frames import frame_of, has_schema_id

@@ -17,7 +17,7 @@ from avro.compatibility import (
 from avro.name import Names
 from avro.schema import ArraySchema, EnumSchema, Field, FixedSchema, MapSchema, NamedSchema, RecordSchema, Schema, UnionSchema
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.registry.schemas.comparison import TYPE_MISMATCH, Comparison
 
 _RESULTS: Final = {

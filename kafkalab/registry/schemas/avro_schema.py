@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, Final, Self
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.avro_parsing import NAMED_KINDS, definitions_in, full_name, parse_schema
 from kafkalab.records.formats.avro_types import PRIMITIVES

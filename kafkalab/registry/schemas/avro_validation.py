@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.schema import brief, brief_json
 
 _INTEGER_LIMITS: Final = {"int": 2**31, "long": 2**63}

@@ -4,7 +4,7 @@ from abc import ABC, abstractmethod
 from enum import StrEnum
 from typing import ClassVar, Final, Self
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.registry.schemas.comparison import Comparison
 
 SCHEMA_CHARACTERS_MAX: Final = 1_000_000

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.registry.schemas.comparison import INCOMPATIBILITIES_MAX, TYPE_MISMATCH, Comparison
 from kafkalab.registry.schemas.json_equality import equality_classes
 from kafkalab.registry.schemas.json_graph import ANYTHING, NOTHING, Node, Rule, type_of

@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from referencing.exceptions import Unresolvable
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.json_checks import identity_of
 from kafkalab.records.formats.json_documents import Documents, missing_target
 from kafkalab.records.formats.schema import brief

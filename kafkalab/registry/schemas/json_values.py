@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.json_checks import identity_of
 from kafkalab.records.formats.schema import brief_json
 from kafkalab.registry.schemas.json_graph import ALL_TYPES, ANYTHING, SIZE_LIMITS, Node, Rule, type_of

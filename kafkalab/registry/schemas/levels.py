@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from enum import StrEnum
 from itertools import islice
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.registry.schemas.base import ParsedSchema
 from kafkalab.registry.schemas.comparison import Comparison, Direction, Incompatibility, TooComplex
 

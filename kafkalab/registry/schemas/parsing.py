@@ -4,8 +4,8 @@ import importlib
 from collections.abc import Mapping
 from typing import Final
 
-from kafkalab.engine.common.missing_parts import explain_missing
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.missing_parts import explain_missing
+from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import FormatError
 from kafkalab.registry.schemas.base import SCHEMA_CHARACTERS_MAX, InvalidSchema, ParsedSchema, SchemaType, nested_too_deeply

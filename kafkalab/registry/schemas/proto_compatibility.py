@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from google.protobuf.descriptor_pb2 import DescriptorProto, FeatureSet, FileDescriptorProto
 from google.protobuf.descriptor_pb2 import FieldDescriptorProto as Field
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.proto_compiler import messages_in
 from kafkalab.registry.schemas.comparison import TYPE_MISMATCH, Comparison
 from kafkalab.registry.schemas.proto_printer import oneof_index, scalar_name

@@ -12,7 +12,7 @@ from typing import Final, Self
 from google.protobuf.descriptor_pb2 import FileDescriptorProto
 from google.protobuf.message import DecodeError
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.records.formats.proto_compiler import compile_source
 from kafkalab.records.formats.proto_source import ProtoSource
 from kafkalab.records.formats.protobuf import build_pool

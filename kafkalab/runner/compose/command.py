@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.cluster.containers.docker.docker_cli import docker_environment
-from kafkalab.cluster.processes.cleanup import Cleanup
-from kafkalab.cluster.processes.process_tree import ProcessTree, Streams
+from kafkalab.common.processes.cleanup import Cleanup
+from kafkalab.common.processes.process_tree import ProcessTree, Streams
 from kafkalab.runner.channel import Channel, Sink
 
 OUTPUT_WAIT_S: Final = 5.0

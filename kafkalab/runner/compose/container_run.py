@@ -4,8 +4,8 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, engine_ms, query
-from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.reports import RunAction
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run
 from kafkalab.runner.buffer import wall_ms

@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, query
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.runs.reports import RunAction
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, Run
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.compose.docker_run import DockerRun

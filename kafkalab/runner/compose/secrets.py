@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 
 
 def add_service_secrets(definition: Mapping[str, Any], secrets: KnownSecrets) -> None:

@@ -25,7 +25,7 @@ from kafkalab.cluster.containers.docker.tools_image import (
     write_build_context,
 )
 from kafkalab.cluster.containers.docker.up import EXIT_UNREACHABLE, UpPlan, named_services, probe_program
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.node_mirror import CallCluster
 from kafkalab.runner.compose.progress import ComposeOutput, ServiceImage, ServiceProgress

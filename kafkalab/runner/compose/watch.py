@@ -10,9 +10,9 @@ from typing import Any, Final
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, list_containers
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.containers.docker.up import UpPlan
-from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.marking import marking
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.compose.command import DockerCommand
 from kafkalab.runner.compose.container_run import ContainerRun

@@ -15,8 +15,8 @@ from typing import Final
 
 assert sys.platform != "win32"
 
-from kafkalab.cluster.processes.executables import startable
-from kafkalab.cluster.processes.process_tree import Streams, shell_status
+from kafkalab.common.processes.executables import startable
+from kafkalab.common.processes.process_tree import Streams, shell_status
 from kafkalab.runner.terminal.controlling import ControllingTerminal
 from kafkalab.runner.terminal.modes import Modes
 
@@ -24,7 +24,7 @@ _LEADER: Final = Path(__file__).with_name("leader.py")
 
 
 class TerminalSession:
-    """A running command, which is used like a :class:`~kafkalab.cluster.processes.process_tree.ProcessTree`.
+    """A running command, which is used like a :class:`~kafkalab.common.processes.process_tree.ProcessTree`.
 
     :raises OSError: if the command cannot be started.
     """

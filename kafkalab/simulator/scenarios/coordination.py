@@ -2,9 +2,9 @@
 
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.simulator.scenarios.client import PartitionClient
 from kafkalab.simulator.scenarios.replication import TOPIC, one_topic

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.telemetry.events import LogRecovered

@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import PartitionChanged
 from kafkalab.simulator.scenarios.client import PartitionClient, Written, producer_id
 from kafkalab.simulator.scenarios.replication import QUIET_S, TOPIC, one_topic

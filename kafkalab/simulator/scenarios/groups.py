@@ -3,8 +3,8 @@
 import struct
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, encode_assignment
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT

@@ -2,8 +2,8 @@
 
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import PartitionChanged
 from kafkalab.simulator.scenarios.client import PartitionClient, epoch_end, latest_offset

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import ForwardedCommands, setting_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.events import Event

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, records_of
 from kafkalab.simulator.clients.committed_records import CommittedRecords

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.cluster.commands.cluster import setting_text
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
+from kafkalab.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.controller.configs import Operation
 from kafkalab.engine.protocol.apis import ApiKey

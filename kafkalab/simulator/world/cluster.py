@@ -6,7 +6,7 @@ from random import Random
 from typing import Final
 
 from kafkalab.cluster.commands.cluster import setting_text
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
+from kafkalab.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, random_uuid, uuid_to_text
 from kafkalab.engine.coordinator.partitioning import partition_of
 from kafkalab.engine.faults.rule_book import RuleBook

@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, FIRST_ZOOKEEPER_ID, SERVER_KEYS
 from kafkalab.cluster.plan.settings import ensemble_settings
-from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER, Endpoint
+from kafkalab.common.endpoints import ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.releases import release_named

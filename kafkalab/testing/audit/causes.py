@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from kafkalab.engine.common.texts import counted
+from kafkalab.common.texts import counted
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.runs import Run, Strike
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case

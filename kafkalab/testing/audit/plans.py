@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.testing.audit.comparison import Expectation, Reference
 from kafkalab.testing.audit.faults import AnyFault
 from kafkalab.testing.audit.feed import Feed

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from kafkalab.analysis.recording.file import SUFFIX, path_of_part
 from kafkalab.cluster.options import RecordOptions
-from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 

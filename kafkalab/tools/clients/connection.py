@@ -12,7 +12,7 @@ from kafkalab.analysis.error_catalog import entry_for
 from kafkalab.client.errors import AuthenticationFailed, ClientError, TlsFailed
 from kafkalab.client.metadata import parse_bootstrap_servers
 from kafkalab.client.security import NEEDS_AUTHORITY
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.tools.clients.measuring import print_metrics

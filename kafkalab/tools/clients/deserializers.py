@@ -6,7 +6,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Final
 
-from kafkalab.engine.common.texts import counted
+from kafkalab.common.texts import counted
 from kafkalab.tools.clients.options import simple_name
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.java import show

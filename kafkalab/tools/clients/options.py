@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from kafkalab.engine.common.switches import switch_value
+from kafkalab.common.switches import switch_value
 from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import BOOTSTRAP_SERVER, Option

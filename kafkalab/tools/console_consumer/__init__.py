@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from confluent_kafka import OFFSET_BEGINNING, OFFSET_END
 
-from kafkalab.engine.common.terminal_output import unescaped
+from kafkalab.common.terminal_output import unescaped
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import log_error
 from kafkalab.tools.clients.receiver import Receiver

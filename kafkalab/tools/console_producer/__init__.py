@@ -11,7 +11,7 @@ from typing import Any, Final, cast
 from confluent_kafka import KafkaError
 
 from kafkalab.client.errors import MAYBE_APPENDED
-from kafkalab.engine.common.texts import counted
+from kafkalab.common.texts import counted
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import failure_of, log_error
 from kafkalab.tools.clients.sender import Sender

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final
 
-from kafkalab.engine.common.text_files import encoding_of
+from kafkalab.common.text_files import encoding_of
 from kafkalab.tools.clients.options import is_true, regular_expression
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.java import split

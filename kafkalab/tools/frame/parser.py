@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.engine.common.switches import switch_value
+from kafkalab.common.switches import switch_value
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import UsageError, did_you_mean
 from kafkalab.tools.frame.options import Arguments, Option

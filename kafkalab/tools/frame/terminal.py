@@ -6,8 +6,8 @@ import threading
 import time
 from typing import Final, Literal, TextIO
 
-from kafkalab.engine.common.terminal_output import unescaped
-from kafkalab.engine.common.texts import one_line
+from kafkalab.common.terminal_output import unescaped
+from kafkalab.common.texts import one_line
 
 Style = Literal["bold", "dim", "good", "warning", "bad", "hint"]
 _SGR: Final[dict[Style, int]] = {"bold": 1, "dim": 2, "bad": 31, "good": 32, "warning": 33, "hint": 36}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from kafkalab.engine.common.help_layout import entry, paragraph
+from kafkalab.common.help_layout import entry, paragraph
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.default_address import EXPLANATION, takes_address
 from kafkalab.tools.frame.options import Option

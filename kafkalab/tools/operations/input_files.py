@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.common.text_files import decode_text
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.text_files import decode_text
 from kafkalab.tools.frame.errors import ToolError
 
 SIZE_MAX: Final = 256_000_000

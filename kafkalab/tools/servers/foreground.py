@@ -15,10 +15,10 @@ from kafkalab.cluster.nodes.node_supervisor import QUICK_STOP_TIMEOUT_S
 from kafkalab.cluster.plan.layout import ClusterPlan, NodePlan
 from kafkalab.cluster.plan.ports import accepts_connections
 from kafkalab.cluster.plan.reach import warning_of_reach
-from kafkalab.cluster.processes.collector import collect_rarely
-from kafkalab.cluster.processes.session_end import handle_session_end
-from kafkalab.cluster.processes.signals import end_signals, handle_signals
 from kafkalab.cluster.watchers.event_log import EventLog
+from kafkalab.common.processes.collector import collect_rarely
+from kafkalab.common.processes.session_end import handle_session_end
+from kafkalab.common.processes.signals import end_signals, handle_signals
 from kafkalab.engine.common.config import settings_without_effect, warning_of
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in

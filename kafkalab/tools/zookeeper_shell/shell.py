@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Final
 
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.text_files import input_lines
+from kafkalab.common.switches import switch_value
+from kafkalab.common.text_files import input_lines
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 from kafkalab.tools.zookeeper_shell.session import ShellSession

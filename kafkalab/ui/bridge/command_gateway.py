@@ -19,7 +19,7 @@ from kafkalab.analysis.error_catalog import entry_for
 from kafkalab.client.security import PLAINTEXT, ClusterAccess
 from kafkalab.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRejected, TaskFailed
 from kafkalab.cluster.plan.own_addresses import network_address
-from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.common.endpoints import ListenerReach
 from kafkalab.ui.bridge.calls import Call, Several, link_of
 from kafkalab.ui.bridge.expectations.expectation import Expectation
 from kafkalab.ui.bridge.expectations.subjects import Observed

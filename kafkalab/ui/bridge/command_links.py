@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 LINK_DIRECTORY: Final = Path("/usr/local/bin")
 """macOS puts it on the ``PATH`` of every shell."""

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from kafkalab.cluster.processes.shell import shell_line_of
+from kafkalab.common.processes.shell import shell_line_of
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import short_name
 

@@ -13,8 +13,8 @@ from collections.abc import Callable, Iterator
 from pathlib import PurePosixPath, PureWindowsPath
 from typing import Final
 
-from kafkalab.cluster.processes.login_shell import tool_environment
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.texts import translatable
 
 _SOURCE_SUFFIXES: Final = frozenset(
     {".py", ".pyw", ".java", ".kt", ".scala", ".groovy", ".clj", ".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts", ".tsx", ".go"}

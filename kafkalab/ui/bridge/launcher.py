@@ -11,8 +11,8 @@ from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.remembered import RememberedRun
 from kafkalab.cluster.errors import HostError
-from kafkalab.cluster.processes.shell import shell_command
 from kafkalab.cluster.project.procfile import Procfile, ProjectStart, Service
+from kafkalab.common.processes.shell import shell_command
 from kafkalab.ui.language import tr
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import QByteArray, QSettings
 
 from kafkalab.cluster.saved import preferences
-from kafkalab.engine.common.switches import switch_value
+from kafkalab.common.switches import switch_value
 from kafkalab.ui.bridge.saved_items import FILE_NAME, OLD_KEYS, SavedItems
 
 LAYOUT_VERSION: Final = 1

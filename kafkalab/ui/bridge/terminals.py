@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.client import powershell
-from kafkalab.cluster.processes.variables import path_entries, set_path_entries
 from kafkalab.cluster.runs.environment import BOOTSTRAP_VARIABLE, OWN_CLUSTER_VARIABLE
-from kafkalab.engine.common.texts import one_line, translatable
+from kafkalab.common.processes.variables import path_entries, set_path_entries
+from kafkalab.common.texts import one_line, translatable
 from kafkalab.lab.control.discovery import lab_at
 from kafkalab.ui.bridge.editors import find_program
 from kafkalab.ui.bridge.start_scripts import remove_start_script, write_start_script

@@ -4,9 +4,9 @@ import os
 import sys
 from collections.abc import Mapping
 
-from kafkalab.cluster.processes.executables import find_executable
-from kafkalab.cluster.processes.login_shell import desktop_shell, login_environment
-from kafkalab.cluster.processes.variables import path_entries, without_own_variables
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.processes.login_shell import desktop_shell, login_environment
+from kafkalab.common.processes.variables import path_entries, without_own_variables
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import short_name
 

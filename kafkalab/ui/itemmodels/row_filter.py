@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.analysis.amounts import read_size
+from kafkalab.common.amounts import read_size
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.formats import ungrouped
 

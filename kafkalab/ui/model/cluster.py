@@ -14,8 +14,8 @@ from kafkalab.analysis.ranking import Problem, Rank, outage_rank, ranked_problem
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.analysis.wording.zookeeper import hexadecimal
+from kafkalab.common.texts import edited
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey

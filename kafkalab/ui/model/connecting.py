@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.engine.common.endpoints import ListenerReach, is_loopback
+from kafkalab.common.endpoints import ListenerReach, is_loopback
 from kafkalab.ui.language import tr, translatable
 
 NAMES_IN_CONTAINERS: Final = ("host.docker.internal", "gateway.docker.internal", "host.containers.internal", "host.lima.internal")

@@ -9,7 +9,7 @@ from typing import Final
 
 from PySide6.QtGui import QFont, QFontDatabase
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui.theme import tokens
 
 UI_FAMILY: Final = "Inter"

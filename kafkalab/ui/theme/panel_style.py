@@ -1,6 +1,6 @@
 """The style sheet for panels. It has one rule for each value of the ``role`` property."""
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import MONO_FAMILY, SYMBOLS_FAMILY, UI_FAMILY
 from kafkalab.ui.theme.tokens import Theme

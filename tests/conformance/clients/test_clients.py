@@ -26,9 +26,9 @@ from kafka.errors import GroupIdNotFoundError, GroupSubscribedToTopicError, NoEr
 from kafka.structs import OffsetAndMetadata
 
 from kafkalab import Lab
+from kafkalab.common.bind_addresses import bind_addresses
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.server.bind_addresses import bind_addresses
 from tests.support.apache import apache_kafka
 from tests.support.clients.consuming import take
 from tests.support.clients.raw_client import RawClient

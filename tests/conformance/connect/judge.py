@@ -24,7 +24,7 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.java.rest import WorkerError
 from kafkalab.cluster.java.settings import WORKERS_GROUP
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.engine.telemetry.levels import GroupKey
 from kafkalab.lab.connect.connectors import Connector

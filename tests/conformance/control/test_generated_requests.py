@@ -9,9 +9,9 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from kafkalab import Lab
+from kafkalab.common.web import listener
 from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.testing.defaults import TEST_SETTINGS
-from kafkalab.web import listener
 from tests.support.http_calls import call
 
 pytestmark = [pytest.mark.thorough, pytest.mark.expects_warnings]

@@ -14,8 +14,8 @@ from kafkalab import Lab
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import Isolation
 from kafkalab.cluster.snapshot import NodeSnapshot
+from kafkalab.common.texts import Translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import LogDirectoryFailed
 from tests.conformance.conftest import FAST_FAILOVER

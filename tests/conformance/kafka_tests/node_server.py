@@ -24,9 +24,9 @@ import kafkalab.engine
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.ports import accepts_connections
 from kafkalab.cluster.plan.settings import read_settings
-from kafkalab.cluster.processes.collector import collect_rarely
 from kafkalab.cluster.standalone.node import single_node_spec
 from kafkalab.cluster.watchers.event_log import EventLog
+from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.metadata.image_writer import image_records

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Self
 
-from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER, Endpoint
+from kafkalab.common.endpoints import ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec

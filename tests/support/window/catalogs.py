@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 from unittest.mock import patch
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui import language
 
 _SHIPPED: Final = resources_dir() / "translations"

@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.client.security import ClusterAccess
-from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.common.endpoints import ListenerReach
 from kafkalab.lab.workload.traffic import Workload
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump

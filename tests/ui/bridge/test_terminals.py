@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from kafkalab.cluster.processes import own_commands
+from kafkalab.common.processes import own_commands
 from kafkalab.ui.bridge import terminals
 from kafkalab.ui.bridge.terminals import NoTerminalError, TerminalSetup, open_terminal, posix_commands, windows_command
 from tests.support.shells import needs_sh

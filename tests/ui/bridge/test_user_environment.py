@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 import kafkalab
-from kafkalab.cluster.processes.variables import without_own_variables
-from kafkalab.cluster.processes.virtual_environment import in_project
+from kafkalab.common.processes.variables import without_own_variables
+from kafkalab.common.processes.virtual_environment import in_project
 from kafkalab.ui.bridge.user_environment import executable_of
 
 SCRIPTS = "Scripts" if sys.platform == "win32" else "bin"

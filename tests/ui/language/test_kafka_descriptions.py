@@ -4,9 +4,9 @@ import re
 
 import pytest
 
+from kafkalab.common.resources import resources_dir
 from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS, ZOOKEEPER_CONFIGS
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
-from kafkalab.engine.common.resources import resources_dir
 from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.group.streams.states import StreamsGroupState

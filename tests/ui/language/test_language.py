@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QDialogButtonBox, QLabel
 from kafkalab.cluster.commands.cluster import call
 from kafkalab.cluster.errors import HostError, RequestRejected
 from kafkalab.cluster.processes.frames import RemoteError, encode_frame, read_frame
+from kafkalab.common.texts import edited, joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import edited, joined, translatable
 from kafkalab.ui import language
 from kafkalab.ui.language import SYSTEM, chosen_language, current_language, tr, tr_message, trn
 from kafkalab.ui.model.core.faults import CLIENTS, party_list

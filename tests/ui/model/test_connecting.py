@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.common.endpoints import ListenerReach
 from kafkalab.ui.model.connecting import ConnectionInstructions, ways_in
 
 NETWORK = "192.168.1.5"

@@ -7,7 +7,7 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QColor, QImage
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.common.resources import manual_dir
+from kafkalab.common.resources import manual_dir
 from kafkalab.ui.shell.actions.manual import ManualDialog
 
 

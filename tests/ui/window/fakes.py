@@ -4,7 +4,7 @@ from kafkalab.client.security import ClusterAccess
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import ForwardedCommands
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.endpoints import ListenerReach
+from kafkalab.common.endpoints import ListenerReach
 from kafkalab.engine.telemetry.ring import Cursor, RequestRing, RingUpdate
 
 

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 
 from kafkalab import Lab
-from kafkalab.engine.common.resources import manual_dir
+from kafkalab.common.resources import manual_dir
 from kafkalab.ui.model.core.links import Link
 from tests.support.window.accessibility import obstacles
 from tests.support.window.live_window import LiveWindow, live

@@ -100,7 +100,7 @@ def test_restrictive_topic_defaults_do_not_prevent_the_start(mode: str) -> None:
 
 @pytest.mark.integration
 def test_exec_uses_the_published_port_and_reports_if_it_is_busy(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("kafkalab.cluster.processes.log_format.log_to_stderr", lambda _: None)
+    monkeypatch.setattr("kafkalab.common.processes.log_format.log_to_stderr", lambda _: None)
     with socket.create_server(("127.0.0.1", 0)) as busy:
         port = busy.getsockname()[1]
         FILE.write_text(f"kafka: {{image: apache/kafka, ports: ['{port}:9092']}}", encoding="utf-8")

@@ -4,7 +4,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.engine.common.resources import manual_dir
+from kafkalab.common.resources import manual_dir
 
 
 def run(topic):
@@ -37,7 +37,7 @@ def test_an_unknown_topic_is_a_usage_error(topic):
 
 
 def test_an_installation_without_the_manual_says_so(monkeypatch):
-    monkeypatch.setattr("kafkalab.engine.common.resources.resources_dir", lambda: None)
+    monkeypatch.setattr("kafkalab.common.resources.resources_dir", lambda: None)
     result = run("")
     assert result.exit_code == 1
     assert "no manual" in result.stderr

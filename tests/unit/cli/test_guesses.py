@@ -132,7 +132,7 @@ def test_options_without_a_command_open_the_app(line, monkeypatch):
     monkeypatch.setattr("kafkalab.cli.open_app", open_app)
     monkeypatch.setattr("kafkalab.cli.set_up_log", Mock())
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", Mock())
-    monkeypatch.setattr("kafkalab.cluster.processes.login_shell.note_app_start", Mock())
+    monkeypatch.setattr("kafkalab.common.processes.login_shell.note_app_start", Mock())
     assert run(line).exit_code == 0
     assert open_app.call_args.args[1].port == 9093
 

@@ -15,7 +15,7 @@ from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN
 from kafkalab.cli.help_command import TOOL_EXAMPLES
 from kafkalab.cli.help_pages import OPTION_GROUPS, OVERVIEW, PAGES
-from kafkalab.engine.common.resources import manual_dir
+from kafkalab.common.resources import manual_dir
 from kafkalab.lab.control import ctl_help
 from kafkalab.lab.control.ctl_tasks import COMMON, TASKS
 from kafkalab.lab.control.operations import OPERATIONS

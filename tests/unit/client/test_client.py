@@ -11,7 +11,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, Cancelled, ClientError, NotKafka, TimedOut, TlsRequired, Unsupported
 from kafkalab.client.metadata import parse_bootstrap_servers
 from kafkalab.client.offsets import LATEST, list_offsets
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey

@@ -14,7 +14,7 @@ from kafkalab.client.topics import write_first
 from kafkalab.cluster.admin import AdminClient
 from kafkalab.cluster.commands.cluster import ClientCommands
 from kafkalab.cluster.errors import HostError, RequestRejected
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch

@@ -11,7 +11,7 @@ from kafkalab.cli import commands
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.attached import poller
 from kafkalab.cluster.attached.host import probe
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub

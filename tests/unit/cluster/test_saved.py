@@ -18,8 +18,8 @@ from kafkalab.cluster.saved.folders import copy_cluster
 from kafkalab.cluster.saved.library import Library
 from kafkalab.cluster.saved.presets import PRESETS
 from kafkalab.cluster.saved.project_cluster import delete_records
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.config import definition_of
-from kafkalab.engine.common.known_secrets import KnownSecrets
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.runner.archive import OutputArchive
 from tests.support.clients.steady_load import Load, check

@@ -10,7 +10,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.exercises.exercise import BUILT_IN, find_exercise, read_exercise
 from kafkalab.exercises.folders import create_folder, starter_in
 from kafkalab.exercises.inputs import generate_input, parse_object

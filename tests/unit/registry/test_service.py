@@ -14,11 +14,11 @@ from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.lab_registry import registry_of
 from kafkalab.cluster.saved.folders import delete_cluster
+from kafkalab.common.web.guards import Guard
+from kafkalab.common.web.listener import HttpListener
 from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.records.seeding import seed
 from kafkalab.testing.environment import parse_variables, variables_of
-from kafkalab.web.guards import Guard
-from kafkalab.web.listener import HttpListener
 from tests.support.clients.registry_calls import RegistryCalls, record
 from tests.support.http_calls import call, send
 

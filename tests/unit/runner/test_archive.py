@@ -18,7 +18,7 @@ from kafkalab.cluster.data_dir.output_files import (
 )
 from kafkalab.cluster.data_dir.output_search import SHOWN_MAX, search_output
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.archive import OutputArchive

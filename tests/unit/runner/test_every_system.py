@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 import kafkalab
-from kafkalab.cluster.processes.batch_files import batch_call
+from kafkalab.common.processes.batch_files import batch_call
 from kafkalab.runner.code_pages import decode_legacy
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -9,8 +9,8 @@ from contextlib import ExitStack, closing, suppress
 import psutil
 import pytest
 
-from kafkalab.cluster.processes.cleanup import Cleanup
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.lab.control.client import ControlClient
 from kafkalab.runner.remote import RemoteCluster
 from kafkalab.runner.routes import MERGED

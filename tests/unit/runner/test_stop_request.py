@@ -9,7 +9,7 @@ from contextlib import closing, contextmanager
 import psutil
 import pytest
 
-from kafkalab.cluster.processes.cleanup import Cleanup
+from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.runner import stop_request
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.program import Launch, Program

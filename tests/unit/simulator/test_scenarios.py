@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab.cli.scenario import EXIT_OK, EXIT_USAGE, EXIT_VIOLATED, run
-from kafkalab.engine.common.texts import Translatable
+from kafkalab.common.texts import Translatable
 from kafkalab.engine.telemetry.recorded import ScenarioEnded, ScenarioStepped
 from kafkalab.simulator.scenarios import catalogue
 from kafkalab.simulator.scenarios.recording_process import record_scenario

@@ -15,10 +15,10 @@ from kafkalab.cli import commands
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
 from kafkalab.cluster.data_dir.output_files import keep_output, output_files
-from kafkalab.cluster.processes.log_format import LineFormatter
 from kafkalab.cluster.watchers.event_log import EventLog
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.passwords import MASK
+from kafkalab.common.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException
 from kafkalab.engine.telemetry.recorded import FailureNoted

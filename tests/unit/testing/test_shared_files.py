@@ -14,7 +14,7 @@ from kafkalab import Lab
 from kafkalab.analysis.recording.about import About
 from kafkalab.analysis.recording.file import open_recording, save_recording
 from kafkalab.analysis.recording.recorder import Recorder
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.lab.control.discovery import running_labs
 from kafkalab.lab.control.mirror import LabMirror
 from kafkalab.testing.report import failure_report

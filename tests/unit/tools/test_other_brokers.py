@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.common.endpoints import address_text
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.support.clients.operations import results_at, run_at

@@ -5,7 +5,7 @@ from contextlib import closing
 
 import pytest
 
-from kafkalab.engine.common.terminal_output import escape_output
+from kafkalab.common.terminal_output import escape_output
 from kafkalab.tools.frame.call import ToolCall
 
 

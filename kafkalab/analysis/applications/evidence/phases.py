@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import PrintedException
 
 _PYTHON_CONSUMER: Final = r'kafka[/\\]consumer[/\\]\w++\.py", line \d++, in '

@@ -11,7 +11,7 @@ from kafkalab.analysis.applications.state import SETUP_APIS, Application, Instan
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.proof import ALREADY_COMMITTED, place_of, proven_record
 from kafkalab.analysis.restart_skips import skip_sentence
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, RecordPosition, StackSample
 from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE
 

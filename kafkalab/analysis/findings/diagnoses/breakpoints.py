@@ -6,7 +6,7 @@ from typing import Final
 from kafkalab.analysis.applications.pauses import SETTLES_WITHIN_MS
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey
 from kafkalab.engine.telemetry.events import Event, TransactionTimedOut
 from kafkalab.engine.telemetry.findings import Deed, Finding

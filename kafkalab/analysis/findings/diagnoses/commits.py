@@ -14,7 +14,7 @@ from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, OffsetsReset, TopicDeleted
 from kafkalab.engine.telemetry.evidence import OffsetRange

@@ -10,7 +10,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.proof import how_to_prove
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import ExceptionSummary
 from kafkalab.engine.telemetry.findings import Finding
 

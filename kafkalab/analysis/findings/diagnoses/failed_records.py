@@ -13,7 +13,7 @@ from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.skipped import added, without
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 

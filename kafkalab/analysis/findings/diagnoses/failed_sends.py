@@ -4,7 +4,7 @@ from typing import Final
 
 from kafkalab.analysis.applications.state import TrackedClient
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 
 
 class FailedInClient(OutcomeDiagnosis):

@@ -12,8 +12,8 @@ from kafkalab.analysis.findings.members import HEARTBEATS
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 

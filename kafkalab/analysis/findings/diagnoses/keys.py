@@ -11,7 +11,7 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.joins.inputs import JoinClues, changelogs_of, find_joins
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, PartitionsAdded, TopicDeleted
 from kafkalab.engine.telemetry.findings import Finding

@@ -12,7 +12,7 @@ from kafkalab.analysis.findings.libraries import KAFKA_GO
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 
 DELAY_MS_MIN: Final = 900

@@ -12,8 +12,8 @@ from kafkalab.analysis.findings.members import EPOCH_HEARTBEATS, SeenMember
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import CLOSED
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications.owners import has_exited
 from kafkalab.engine.telemetry.events import Event

@@ -10,7 +10,7 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
 from kafkalab.analysis.findings.skipped import added
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.levels import GroupOffsetKey

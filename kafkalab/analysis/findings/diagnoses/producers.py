@@ -14,9 +14,9 @@ from kafkalab.analysis.findings.ledger_growth import LedgerGrowth
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, TransactionTimedOut
 from kafkalab.engine.telemetry.findings import Finding, RequestId

@@ -19,7 +19,7 @@ from kafkalab.analysis.findings.suspects import (
     subject_of,
 )
 from kafkalab.analysis.proof import ALREADY_COMMITTED, MAY_BE_COMMITTED, proven_record
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupOffsetKey

@@ -13,7 +13,7 @@ from kafkalab.analysis.findings.libraries import KAFKA_PYTHON
 from kafkalab.analysis.findings.members import SeenMember
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
 from kafkalab.engine.telemetry.findings import Severity
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel

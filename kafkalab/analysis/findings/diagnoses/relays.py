@@ -4,7 +4,7 @@ from typing import Final
 
 from kafkalab.analysis.findings.clients import CLUSTER
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.findings import Deed
 from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, RunKey
 

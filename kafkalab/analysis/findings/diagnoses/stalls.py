@@ -17,7 +17,7 @@ from kafkalab.analysis.findings.suspects import (
     RecordDiagnosis,
     partition_name,
 )
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.frameworks import connector_of
 

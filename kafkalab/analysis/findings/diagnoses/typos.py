@@ -10,8 +10,8 @@ from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, TopicCreated
 from kafkalab.engine.telemetry.findings import Finding, RequestId

@@ -15,7 +15,7 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.guesses import guess
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_changelog

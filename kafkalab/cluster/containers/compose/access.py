@@ -11,7 +11,7 @@ from kafkalab.cluster.containers.compose.setup_commands import Declarations
 from kafkalab.cluster.containers.compose.tls import STORE_KEY
 from kafkalab.cluster.plan.access import AccessSetup
 from kafkalab.cluster.plan.listeners import AUTHORIZER, LISTENERS, endpoints_in, listener_prefix, protocol_map
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS
 from kafkalab.engine.security.jaas import JAAS_CONFIG
 

@@ -34,12 +34,12 @@ from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, FIRST_CONTROLLER_ID
 from kafkalab.cluster.plan.listeners import ADVERTISED, LISTENER_KEYS, LISTENERS, endpoints_in, listener_prefix
 from kafkalab.cluster.plan.nodes import NODE_ID_MAX, NodeOptions, unused_ids
 from kafkalab.cluster.plan.settings import node_settings
-from kafkalab.cluster.processes.login_shell import tool_environment
+from kafkalab.common.endpoints import ZOOKEEPER_LISTENER
+from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.broker.topic_creation import REPLICATION_FACTOR_CONFIGS, too_few_brokers
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.protocol.release_table import RELEASES
 from kafkalab.engine.protocol.releases import release_on_zookeeper
 

@@ -23,11 +23,11 @@ from kafkalab.cluster.plan.listeners import (
     protocol_map,
 )
 from kafkalab.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, TYPO_SIMILARITY_MIN
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, find_definition, nearest_names
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
 from kafkalab.engine.common.config.providers import PROVIDERS, has_variable
 from kafkalab.engine.common.config.without_effect import settings_without_effect
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.jaas import JAAS_CONFIG
 
 _TOPOLOGY_KEYS: Final = (

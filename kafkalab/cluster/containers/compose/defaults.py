@@ -8,8 +8,8 @@ from kafkalab.cluster.containers.compose.report import Report
 from kafkalab.cluster.containers.compose.selection import Member
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.settings import node_settings
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import definition_of
-from kafkalab.engine.common.texts import translatable
 
 _SAMPLE_FILE: Final = {
     "offsets.topic.replication.factor": "1",

@@ -13,8 +13,8 @@ import yaml
 
 from kafkalab.cluster.containers.compose.scalars import Unquoted
 from kafkalab.cluster.containers.env_file import read_text
+from kafkalab.common.texts import joined
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import joined
 
 DEPTH_MAX: Final = 50
 MERGED_KEYS_MAX: Final = 200_000

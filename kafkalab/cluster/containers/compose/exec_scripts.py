@@ -14,8 +14,8 @@ from kafkalab.cluster.containers.compose.commands import SCRIPT_LENGTH_MAX
 from kafkalab.cluster.containers.compose.project import Project, Service
 from kafkalab.cluster.containers.compose.report import Report
 from kafkalab.cluster.containers.compose.shell_syntax import parse_script
-from kafkalab.engine.common.known_secrets import own_secrets
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.known_secrets import own_secrets
+from kafkalab.common.texts import joined, translatable
 
 DIRECTORIES_MAX: Final = 200
 SCRIPTS_MAX: Final = 100

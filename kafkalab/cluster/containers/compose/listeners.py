@@ -31,8 +31,8 @@ from kafkalab.cluster.plan.listeners import (
 )
 from kafkalab.cluster.plan.own_addresses import is_loopback_alias
 from kafkalab.cluster.plan.ports import PORT_MAX
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, is_loopback, is_wildcard
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, is_loopback, is_wildcard
+from kafkalab.common.texts import translatable
 
 _ENTRY: Final = re.compile(r"([\w.-]+)://(.*):(\d{0,5}|[$_].*)", re.ASCII)
 """Matches a listener. Its host and port can be placeholders that a script in the container would fill in."""

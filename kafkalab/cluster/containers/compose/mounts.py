@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from kafkalab.cluster.containers.env_file import read_text
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 
 UNKNOWN: Final = "$\0"
 """Stands for text that only a running container would know, such as the output of a command."""

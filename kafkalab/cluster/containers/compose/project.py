@@ -18,9 +18,9 @@ from kafkalab.cluster.containers.compose.shell_syntax import split_command
 from kafkalab.cluster.containers.env_file import parse_variables, read_text
 from kafkalab.cluster.containers.interpolation import interpolate
 from kafkalab.cluster.plan.ports import PORT_MAX
+from kafkalab.common.switches import switch_value
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.texts import translatable
 
 FILE_NAMES: Final = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
 _OVERRIDE_NAMES: Final = ("compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml")

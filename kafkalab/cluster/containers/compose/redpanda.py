@@ -13,8 +13,8 @@ from kafkalab.cluster.containers.compose.images import Image
 from kafkalab.cluster.containers.compose.mounts import Unreadable
 from kafkalab.cluster.containers.compose.project import Service
 from kafkalab.cluster.plan.listeners import DEFAULT_PORT, PLAINTEXT
+from kafkalab.common.switches import switch_value
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
-from kafkalab.engine.common.switches import switch_value
 
 BOOTSTRAP_USER: Final = "RP_BOOTSTRAP_USER"
 SECURITY_PROPERTIES: Final = ("enable_sasl", "kafka_enable_authorization", "superusers", "sasl_mechanisms")

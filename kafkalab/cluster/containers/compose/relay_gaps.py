@@ -12,7 +12,7 @@ from kafkalab.cluster.containers.compose.project import Service
 from kafkalab.cluster.containers.compose.relays import Relay
 from kafkalab.cluster.containers.compose.report import Report
 from kafkalab.cluster.containers.compose.selection import Selection
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 
 CONFIG_FILES_MAX: Final = 20
 """For each service."""

@@ -9,7 +9,7 @@ from kafkalab.cluster.containers.compose.document import ComposeError
 from kafkalab.cluster.containers.compose.project import Service
 from kafkalab.cluster.plan.ports import PORT_MAX
 from kafkalab.cluster.plan.relay import RelaySetup
-from kafkalab.engine.common.endpoints import Address, Entrance
+from kafkalab.common.endpoints import Address, Entrance
 
 DOCKER_HOST: Final = "host.docker.internal"
 

@@ -8,8 +8,8 @@ from kafkalab.cluster.containers.compose.mounts import Unreadable
 from kafkalab.cluster.containers.compose.selection import Member
 from kafkalab.cluster.containers.variables import users_in
 from kafkalab.cluster.plan.listeners import BETWEEN_BROKERS, listener_prefix
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.jaas import (
     JAAS_CONFIG,
     LoginModule,

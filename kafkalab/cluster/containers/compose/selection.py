@@ -17,11 +17,11 @@ from kafkalab.cluster.containers.compose.shell import START_COMMAND
 from kafkalab.cluster.containers.variables import setting_name
 from kafkalab.cluster.plan.listeners import ADVERTISED, LISTENERS
 from kafkalab.cluster.plan.nodes import Role
+from kafkalab.common.endpoints import is_loopback, is_wildcard
+from kafkalab.common.switches import switch_value
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import parse_properties
-from kafkalab.engine.common.endpoints import is_loopback, is_wildcard
-from kafkalab.engine.common.switches import switch_value
-from kafkalab.engine.common.texts import translatable
 
 ALIASES: Final = {
     "ADVERTISED_HOST": "KAFKA_ADVERTISED_HOST_NAME",

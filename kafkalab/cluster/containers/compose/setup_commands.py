@@ -15,8 +15,8 @@ from kafkalab.cluster.containers.compose.project import Service
 from kafkalab.cluster.containers.compose.redpanda import SECURITY_PROPERTIES
 from kafkalab.cluster.containers.compose.report import Report
 from kafkalab.cluster.containers.compose.selection import Selection, services_at
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.acls import CLUSTER_NAME, OPERATIONS, WILDCARD, Acl, AclOperation, PatternType, Permission, ResourceType
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.metadata.scram_arguments import ITERATIONS_MAX, ITERATIONS_MIN, SCRAM_MECHANISMS, SaltedPassword, parse_salted_password
 
 DECLARATIONS_MAX: Final = 5_000

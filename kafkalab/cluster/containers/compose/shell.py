@@ -14,7 +14,7 @@ from typing import Final
 
 from kafkalab.cluster.containers.compose.mounts import UNKNOWN, ContainerFiles, Unreadable
 from kafkalab.cluster.containers.compose.shell_syntax import Statement, parse_script
-from kafkalab.engine.common.shell_tokens import ANSI_QUOTED, DOUBLE_QUOTED, EXPANSION, POSIX_IN_YAML, words_in
+from kafkalab.common.shell_tokens import ANSI_QUOTED, DOUBLE_QUOTED, EXPANSION, POSIX_IN_YAML, words_in
 
 DEPTH_MAX: Final = 30
 WORK_MAX: Final = 4 << 20

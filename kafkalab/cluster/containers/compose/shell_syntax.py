@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 from typing import Final
 
-from kafkalab.engine.common.shell_tokens import POSIX_IN_YAML, next_token
+from kafkalab.common.shell_tokens import POSIX_IN_YAML, next_token
 
 _OPENERS: Final = ("for", "while", "until", "if", "case", "{")
 _CLOSERS: Final = ("done", "fi", "esac", "}")

@@ -8,10 +8,10 @@ from kafkalab.cluster.containers.compose.mounts import Unreadable
 from kafkalab.cluster.containers.compose.selection import Member
 from kafkalab.cluster.containers.variables import SECRETS_DIRECTORY
 from kafkalab.cluster.plan.listeners import listener_prefix
+from kafkalab.common.missing_parts import explain_missing
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.config.properties import parse_pasted_value
-from kafkalab.engine.common.missing_parts import explain_missing
-from kafkalab.engine.common.texts import translatable
 
 STORE_KEY: Final = re.compile(r"(listener\.name\..+\.)?ssl\.(keystore|key|truststore)\.[a-z.]+")
 _CLIENT_AUTH: Final = "ssl.client.auth"

@@ -12,8 +12,8 @@ from kafkalab.cluster.containers.docker.relay_ports import default_first_port, r
 from kafkalab.cluster.containers.docker.up import UpPlan
 from kafkalab.cluster.containers.docker.volumes import find_replaced_data
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.common.shell_lines import shell_line
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.shell_lines import shell_line
+from kafkalab.common.texts import translatable
 
 
 class Prepared(NamedTuple):

@@ -15,10 +15,10 @@ from kafkalab.cluster.containers.docker.override import RELAY_LABEL
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.own_addresses import is_own_address
-from kafkalab.cluster.processes.executables import find_executable
-from kafkalab.cluster.processes.login_shell import tool_environment
-from kafkalab.engine.common.endpoints import LOOPBACK
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.endpoints import LOOPBACK
+from kafkalab.common.processes.executables import find_executable
+from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.texts import translatable
 
 COMPOSE_VERSION_MIN: Final = (2, 24, 4)
 """The first release that understands ``!override``."""

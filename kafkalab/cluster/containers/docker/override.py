@@ -17,7 +17,7 @@ from kafkalab.cluster.containers.compose.project import Project
 from kafkalab.cluster.containers.compose.relays import DOCKER_HOST, Relay, relay_source
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.runs.environment import BOOTSTRAP_VARIABLE, OWN_CLUSTER_VARIABLE
-from kafkalab.engine.common.endpoints import is_loopback
+from kafkalab.common.endpoints import is_loopback
 
 RELAY_IMAGE: Final = "python:3.15-alpine"
 RELAY_LABEL: Final = "kafkalab.relay"

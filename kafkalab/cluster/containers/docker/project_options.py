@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from kafkalab.cluster.containers.compose.project import Project, find_files, read_project
-from kafkalab.cluster.processes.login_shell import tool_environment
+from kafkalab.common.processes.login_shell import tool_environment
 
 
 @dataclass(frozen=True, slots=True)

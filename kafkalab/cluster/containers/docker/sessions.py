@@ -12,7 +12,7 @@ from kafkalab.cluster.containers.compose.images import Image
 from kafkalab.cluster.containers.docker.docker_cli import DockerError
 from kafkalab.cluster.containers.docker.override import cache_directory
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.log.disk.dir_lock import DirLock, DirLocked
 
 _OWNER_NOTE: Final = "session"

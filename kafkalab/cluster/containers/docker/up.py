@@ -11,8 +11,8 @@ from kafkalab.cluster.containers.compose.relays import Relay
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, list_containers
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.containers.docker.volumes import describe_data_at_risk
-from kafkalab.engine.common.shell_lines import shell_line
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.shell_lines import shell_line
+from kafkalab.common.texts import translatable
 
 EXIT_UNREACHABLE: Final = 113
 _PROBE: Final = "import socket, sys; sys.excepthook = lambda *error: sys.exit({status}); socket.create_connection(({host!a}, {port}), 10)"

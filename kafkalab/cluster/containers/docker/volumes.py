@@ -7,7 +7,7 @@ from kafkalab.cluster.containers.compose.project import Project, Service
 from kafkalab.cluster.containers.compose.relays import Relay
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, data_outside_volumes, list_containers
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 _IMAGE_VOLUMES: Final = (
     ("cp-zookeeper", ("/var/lib/zookeeper/data", "/var/lib/zookeeper/log")),

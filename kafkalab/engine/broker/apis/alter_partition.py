@@ -11,13 +11,13 @@ applied (KIP-841, KIP-903).
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicIdPartition
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.controller.brokers import check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan

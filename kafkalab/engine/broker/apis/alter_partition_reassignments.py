@@ -10,12 +10,12 @@ Until then, the reassignment can be cancelled or replaced.
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.controller.partition_change import PartitionTarget

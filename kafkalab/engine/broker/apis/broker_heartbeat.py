@@ -7,13 +7,13 @@ import uuid
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.brokers import CONTROLLED_SHUTDOWN, check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController

@@ -10,6 +10,7 @@ import uuid
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
@@ -17,7 +18,6 @@ from kafkalab.engine.common.acls import AclOperation
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE, KRAFT_VERSION_FEATURE
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import metadata_version_of
 from kafkalab.engine.controller.operation import Plan

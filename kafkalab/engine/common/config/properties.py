@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.common.text_files import encoding_of
 from kafkalab.engine.common.config.definition import ConfigError
-from kafkalab.engine.common.text_files import encoding_of
 
 LINE_LENGTH_MAX: Final = 1 << 20
 """The maximum line length in characters, including continuation lines. This is enough for any inline keystore."""

@@ -13,9 +13,9 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from kafkalab.common.text_files import encoding_of
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.common.config.properties import LINE_LENGTH_MAX, read_properties
-from kafkalab.engine.common.text_files import encoding_of
 
 PROVIDERS: Final = "config.providers"
 _PACKAGE: Final = "org.apache.kafka.common.config.provider."

@@ -3,9 +3,9 @@
 import re
 from typing import Final
 
+from kafkalab.common.secret_names import NAME_END, STEMS
 from kafkalab.engine.common.config.describe import is_sensitive_on_broker
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
-from kafkalab.engine.common.secret_names import NAME_END, STEMS
 
 SOUNDS_SECRET: Final = re.compile(rf"{NAME_END}$|{STEMS}|credential|user\.info|private|keystore|hmac$|^SCRAM-", re.IGNORECASE)
 

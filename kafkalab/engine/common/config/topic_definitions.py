@@ -5,6 +5,7 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.definition import (
     ConfigDefinition,
     ConfigType,
@@ -18,7 +19,6 @@ from kafkalab.engine.common.config.definition import (
     Validator,
     index_by_name,
 )
-from kafkalab.engine.common.texts import translatable
 
 _BOOLEAN: Final = ConfigType.BOOLEAN
 _STRING: Final = ConfigType.STRING

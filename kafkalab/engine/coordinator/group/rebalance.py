@@ -16,11 +16,11 @@ stored or that a group was deleted.
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.holds import HOLD_CHECK_MS
 from kafkalab.engine.common.ids import random_uuid
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import UNKNOWN_MEMBER_ID, ClassicGroup, ClassicMember, Protocols

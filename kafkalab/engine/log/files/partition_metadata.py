@@ -4,8 +4,8 @@ import uuid
 from pathlib import Path
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.storage import Done, Storage, StorageError, UnreadableLog
 from kafkalab.engine.log.segments.segment import LOG_SUFFIX
 

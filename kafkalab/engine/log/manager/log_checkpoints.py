@@ -11,8 +11,8 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.disk_errors import is_temporary
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.log.files.checkpoint import (

@@ -9,7 +9,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.log.disk.storage import Storage, UnreadableLog
 from kafkalab.engine.log.partition.swap import OFFSET_DIGITS, offset_of
 from kafkalab.engine.log.segments.segment import LOG_SUFFIX, RELATIVE_OFFSET_MAX, SWAP_SUFFIX, Segment

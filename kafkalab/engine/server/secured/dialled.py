@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any, Final
 
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.protocol import codec

@@ -6,8 +6,8 @@ from contextlib import suppress
 from typing import Final
 from weakref import WeakKeyDictionary
 
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import Endpoint
 from kafkalab.engine.server.secured.tls_failures import OwnCertificate, explain_error
 from kafkalab.engine.tls.contexts import client_context, server_context
 from kafkalab.engine.tls.stores import read_key

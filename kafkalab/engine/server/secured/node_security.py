@@ -7,9 +7,9 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Final
 
+from kafkalab.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.broker.sasl_gate import EnabledMechanism
 from kafkalab.engine.common.config import BrokerConfig, ConfigError
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.metadata.image import CONFIG_BROKER, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.releases import release_named

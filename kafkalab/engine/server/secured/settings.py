@@ -7,8 +7,8 @@ import os
 from collections.abc import Mapping
 from typing import Final
 
+from kafkalab.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.config import BROKER_CONFIGS, BrokerConfig, ConfigError, find_definition
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.security.jaas import JAAS_CONFIG, jaas_sections_of, module_of, parse_jaas
 from kafkalab.engine.security.mechanism import MECHANISMS
 from kafkalab.engine.security.protocols import protocol_of

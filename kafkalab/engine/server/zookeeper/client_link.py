@@ -4,7 +4,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Collection, Mapping
 
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.node_connections import NodeConnections

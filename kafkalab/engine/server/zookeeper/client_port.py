@@ -6,10 +6,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.endpoints import ZOOKEEPER_LISTENER, Endpoint, Entrance, address_text
 from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER, Endpoint, Entrance, address_text
 from kafkalab.engine.faults.network import CLIENTS
-from kafkalab.engine.server.bind_addresses import bind_addresses
 from kafkalab.engine.server.entrance import EntrancePort
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.listener import open_server

@@ -7,11 +7,11 @@ from collections.abc import Callable, Collection
 from functools import partial
 from typing import TYPE_CHECKING, Final, cast
 
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.router import Forward, Router
 from kafkalab.engine.broker.services import BrokerServices, ControllerServices
-from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.ids import TopicPartition, random_uuid, uuid_to_text
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage

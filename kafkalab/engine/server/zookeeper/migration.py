@@ -5,11 +5,11 @@ quorum.
 from collections.abc import Callable
 from functools import partial
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle, BrokerState
 from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.metadata_mode import MetadataMode
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage

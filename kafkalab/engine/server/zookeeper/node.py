@@ -3,16 +3,16 @@
 import asyncio
 from collections.abc import Callable, Iterable
 
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.broker.rules.gate import RuleGate
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.disk.dir_lock import DirLocked
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.metadata.image import MetadataImage
-from kafkalab.engine.server.bind_addresses import bind_addresses
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
 from kafkalab.engine.server.listener import PortBusy
 from kafkalab.engine.server.machine import Lock, Machine, this_machine

@@ -14,7 +14,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Final
 from zlib import crc32
 
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.listener import open_server

@@ -14,11 +14,11 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
 from kafkalab.engine.common.ids import TopicIdPartition, TopicPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.common.topic_names import ANY_FILE_NAME, FileNames
 from kafkalab.engine.controller import brokers

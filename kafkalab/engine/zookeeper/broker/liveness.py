@@ -12,8 +12,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import ZERO_UUID, TopicIdPartition
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import PartitionElections

@@ -19,9 +19,9 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.broker.apis.alter_partition_reassignments import reassign_one
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan

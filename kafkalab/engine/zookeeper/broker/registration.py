@@ -10,8 +10,8 @@ import logging
 from collections.abc import Callable, Sequence
 from typing import Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.protocol.metadata_records import BrokerEndpoint
 from kafkalab.engine.zookeeper.broker.watchers import SettingsWatcher

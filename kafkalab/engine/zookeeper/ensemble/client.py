@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable
 from enum import Enum
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
 
-from kafkalab.engine.common.endpoints import Address
+from kafkalab.common.endpoints import Address
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.zookeeper.ensemble import wire
 from kafkalab.engine.zookeeper.ensemble.wire import ANY_VERSION, OpCode, WatchEvent, WatchEventType, ZkCode, ZkHandshake, ZkReply, ZkRequest

@@ -5,7 +5,7 @@ from dataclasses import replace
 from kafkalab.client.login import SCRAM_MODULE
 from kafkalab.client.security import ClientSecurity, ClusterAccess
 from kafkalab.cluster.errors import HostError
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.workload.programs.spec import ProgramSpec
 
 

@@ -13,8 +13,8 @@ from kafkalab.client.errors import ClientError
 from kafkalab.client.security import ClientSecurity
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.texts import translatable
 from kafkalab.lab.workload.programs.consumer import RunningConsumer
 from kafkalab.lab.workload.programs.manual_consumer import ManualConsumer
 from kafkalab.lab.workload.programs.producer import FLUSH_TIMEOUT_S, RunningProducer

@@ -9,7 +9,7 @@ from typing import Any, Final
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.processes.child_process import ChildProcess
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.workload.programs.login import security_of
 from kafkalab.lab.workload.programs.report import ProgramReport
 from kafkalab.lab.workload.programs.spec import ManualStep, ProgramSpec

@@ -8,7 +8,7 @@ from itertools import count
 from typing import Final
 
 from kafkalab.client.security import ClusterAccess
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.lab.workload.programs.program import ClientProgram, ProgramState, ProgramStatus
 from kafkalab.lab.workload.programs.spec import ManualStep, ProgramSpec
 from kafkalab.records.writing.partitioners import Sticky

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import Final, Literal
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 
 Kind = Literal["producer", "consumer"]
 TextOf = Callable[[str], str]

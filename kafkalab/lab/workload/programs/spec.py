@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.client.built_in_names import DEMO_APPLICATIONS
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.identity import Declaration
 from kafkalab.lab.workload.programs.settings import SETTINGS, Kind, ProgramSetting
 

@@ -2,7 +2,7 @@
 
 from pathlib import PureWindowsPath
 
-from kafkalab.cluster.processes.shell import shell_line_of
+from kafkalab.common.processes.shell import shell_line_of
 from kafkalab.engine.telemetry.runs import Run
 
 

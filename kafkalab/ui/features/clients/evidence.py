@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from kafkalab.analysis.output.start_failures import is_start_failure, report_lines
 from kafkalab.analysis.proof import ALREADY_COMMITTED, named_record, proven_record
 from kafkalab.analysis.restart_skips import committed_in, skip_sentence
-from kafkalab.engine.common.texts import edited
+from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, RecordEvidence, RecordPosition, StackSample
 from kafkalab.ui.language import tr, tr_message, trn

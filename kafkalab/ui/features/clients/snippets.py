@@ -12,7 +12,7 @@ from typing import Final
 from kafkalab.client import powershell
 from kafkalab.client.login import CODE_LINES, CodeLines, languages_for
 from kafkalab.client.security import PLAINTEXT, ClusterAccess
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui.language import tr
 
 

@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import QModelIndex, Qt
 from PySide6.QtWidgets import QButtonGroup, QMenu, QPlainTextEdit, QStackedWidget, QWidget
 
-from kafkalab.engine.common.texts import abridged
+from kafkalab.common.texts import abridged
 from kafkalab.engine.telemetry.frameworks import sink_group
 from kafkalab.lab.connect.connectors import Connector, RunStatus
 from kafkalab.ui.features.connect.actions import START_WORKER

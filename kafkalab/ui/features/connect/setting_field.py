@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.lab.connect.masking import masked_value, unmasked
 from kafkalab.lab.connect.rest import SettingDefinition
 from kafkalab.ui.language import tr

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from kafkalab.analysis.amounts import parse_integer
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.amounts import parse_integer
+from kafkalab.common.texts import translatable
 from kafkalab.ui.bridge.programs import ManualStep
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel

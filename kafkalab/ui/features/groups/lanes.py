@@ -7,7 +7,7 @@ from math import inf
 from operator import itemgetter, methodcaller
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.texts import edited
+from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry.rebalances import MemberStep
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.rebalances import Rebalance

@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.client.offset_lists import parse_offsets
+from kafkalab.common.text_files import decode_text
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.text_files import decode_text
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message
 

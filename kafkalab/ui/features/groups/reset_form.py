@@ -8,10 +8,10 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QButtonGroup, QFileDialog, QPushButton, QWidget
 
-from kafkalab.analysis.amounts import parse_integer
 from kafkalab.client import tool_lines
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.resets import OffsetChange, Target, plan_reset
+from kafkalab.common.amounts import parse_integer
 from kafkalab.records.times import parse_time
 from kafkalab.ui.features.groups.offset_files import read_offsets
 from kafkalab.ui.language import tr, translatable

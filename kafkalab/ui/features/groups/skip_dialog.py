@@ -7,12 +7,12 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QTextOption
 from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
-from kafkalab.analysis.amounts import parse_integer
 from kafkalab.analysis.proof import proven_record
 from kafkalab.analysis.ranking import blocks_next_start
 from kafkalab.client import tool_lines
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.resets import Target
+from kafkalab.common.amounts import parse_integer
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.evidence import RecordPosition

@@ -21,8 +21,8 @@ def prepare(saved: SavedRun, procfile: Procfile | None, ports: DefaultPorts) -> 
 
     :raises ProcfileError: if the Procfile or its ``.env`` has become invalid, or the service was deleted from it.
     """
-    from kafkalab.cluster.processes.virtual_environment import in_project
     from kafkalab.cluster.project.environment import environment_notices, service_environment
+    from kafkalab.common.processes.virtual_environment import in_project
     from kafkalab.ui.bridge.user_environment import user_environment
 
     if saved.is_log:

@@ -10,8 +10,8 @@ from PySide6.QtGui import QKeyEvent, QTextCursor, QTextOption
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.cluster.processes.virtual_environment import in_project
 from kafkalab.cluster.project.procfile import NAME, NAME_LENGTH_MAX
+from kafkalab.common.processes.virtual_environment import in_project
 from kafkalab.ui.bridge.command_text import format_variables, join_command, parse_variables, split_command
 from kafkalab.ui.bridge.user_environment import executable_of, user_environment
 from kafkalab.ui.features.runs.saved_run_dialog import SavedRunDialog

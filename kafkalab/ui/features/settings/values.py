@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.analysis.amounts import is_integer, parse_integer, parse_size
+from kafkalab.common.amounts import is_integer, parse_integer, parse_size
 from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS, RELAXED_ON_ZOOKEEPER
 from kafkalab.engine.common.config.definition import ConfigError, ConfigType, ListOf, OneOf, to_text
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS, ZOOKEEPER_TOPIC_CONFIGS

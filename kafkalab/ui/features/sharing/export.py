@@ -6,7 +6,7 @@ from pathlib import Path
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.masking import add_marked
-from kafkalab.engine.common.known_secrets import own_secrets
+from kafkalab.common.known_secrets import own_secrets
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.sharing.narration import lines_of

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from PySide6.QtCore import QSize
 
-from kafkalab.engine.common.resources import resources_dir
+from kafkalab.common.resources import resources_dir
 from kafkalab.ui.features.sharing.svg_sheet import SvgSheet
 from kafkalab.ui.language import current_language, tr
 from kafkalab.ui.shell.services.flow import Still

@@ -7,8 +7,8 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.analysis.amounts import parse_integer
 from kafkalab.analysis.stepping.rewinding import Rewind, plan_rewinds
+from kafkalab.common.amounts import parse_integer
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.ui.bridge.calls import Call, Several, call

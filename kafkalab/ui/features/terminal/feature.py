@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PySide6.QtGui import QAction
 
-from kafkalab.cluster.processes.own_commands import app_commands_directory, commands_directory
+from kafkalab.common.processes.own_commands import app_commands_directory, commands_directory
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext

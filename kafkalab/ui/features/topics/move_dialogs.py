@@ -6,10 +6,10 @@ from typing import Final, NamedTuple
 
 from PySide6.QtWidgets import QLineEdit
 
-from kafkalab.analysis.amounts import parse_integer, parse_size
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.placement import Plan
 from kafkalab.client.reassignments import propose_plan
+from kafkalab.common.amounts import parse_integer, parse_size
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.itemmodels.tables import Column

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from math import gcd
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.amounts import is_integer, parse_integer
 from kafkalab.client import tool_lines
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import list_offsets, log_ranges, partitions_of
+from kafkalab.common.amounts import is_integer, parse_integer
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.calls import Call, call

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
-from kafkalab.cluster.processes.virtual_environment import in_project
 from kafkalab.cluster.runs.sources import Sources
+from kafkalab.common.processes.virtual_environment import in_project
 from kafkalab.exercises.exercise import Exercise
 from kafkalab.exercises.folders import create_folder
 from kafkalab.exercises.process import check_in_process

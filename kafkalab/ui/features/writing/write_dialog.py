@@ -9,8 +9,8 @@ from kafkalab.analysis.dead_letters import Origin, dead_letter_of, failure_heade
 from kafkalab.analysis.findings.partitioners import HASHES
 from kafkalab.analysis.schema_ids import schema_header
 from kafkalab.client.client import KafkaClient
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lab.workload.orders import draft_of
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice

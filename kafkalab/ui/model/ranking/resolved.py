@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank, blocks_next_start, exception_of, resolved_problems
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.engine.telemetry.evidence import PrintedException
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import application_labels

@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 from kafkalab.analysis.wording.groups import generation, group_in_state
-from kafkalab.engine.common.texts import edited
+from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.voice import Words

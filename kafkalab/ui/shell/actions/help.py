@@ -74,7 +74,7 @@ class Help(QObject):
 
     def show_manual(self, page: str) -> None:
         """Open the manual next to the main window."""
-        from kafkalab.engine.common.resources import manual_dir
+        from kafkalab.common.resources import manual_dir
         from kafkalab.ui.shell.actions.manual import ManualDialog
 
         folder, window = manual_dir(), self._context.window

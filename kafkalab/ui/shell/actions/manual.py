@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt, QUrl, Signal
 from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
-from kafkalab.engine.common.manual_pages import current_place
+from kafkalab.common.manual_pages import current_place
 from kafkalab.ui.language import tr
 from kafkalab.ui.widgets.form import FormDialog
 

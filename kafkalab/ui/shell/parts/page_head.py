@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QAction, QContextMenuEvent, QGuiApplication
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
-from kafkalab.engine.common.texts import joined
+from kafkalab.common.texts import joined
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.states import MARKS, Tone
 from kafkalab.ui.model.diagnoses.notice import NoticeAction

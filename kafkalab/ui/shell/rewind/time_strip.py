@@ -8,8 +8,8 @@ from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
+from kafkalab.common.texts import joined
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
-from kafkalab.engine.common.texts import joined
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.player import SPEEDS
 from kafkalab.ui.language import tr, translatable, trn

@@ -8,7 +8,7 @@ import pytest
 from kafkalab.analysis.proof import ALREADY_COMMITTED
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame
-from kafkalab.cluster.processes.shell import shell_command
+from kafkalab.common.processes.shell import shell_command
 from kafkalab.engine.telemetry.applications import ApplicationKey, InstanceSummary, PartitionReads, TopicReads
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition, StackSample
 from kafkalab.engine.telemetry.findings import FindingsLevel, SkippedRange, SkippedRecords

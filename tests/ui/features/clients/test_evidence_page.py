@@ -5,8 +5,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.passwords import MASK
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.secret_marks import marked
 from kafkalab.ui.features.recordings import save_dialog

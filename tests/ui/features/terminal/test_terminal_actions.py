@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from kafkalab.cluster.processes.own_commands import commands_directory
+from kafkalab.common.processes.own_commands import commands_directory
 from kafkalab.ui.bridge.command_links import CommandLinks
 from kafkalab.ui.bridge.terminals import NoTerminalError, TerminalSetup
 from kafkalab.ui.features.terminal.links_dialog import LinksDialog

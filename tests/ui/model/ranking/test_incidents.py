@@ -6,7 +6,7 @@ import pytest
 
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
 from kafkalab.cluster.data_dir.incidents_file import encode_incidents, read_incidents
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.ui import language

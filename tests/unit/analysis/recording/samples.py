@@ -15,7 +15,7 @@ from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
-from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.evidence import SecretMark
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
 from kafkalab.engine.telemetry.runs import Run

@@ -8,8 +8,8 @@ from msgspec import inspect, msgpack
 
 from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, classes_in, current_layouts, needs_rearranging
 from kafkalab.analysis.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
+from kafkalab.common.texts import Translatable
 from kafkalab.engine import telemetry
-from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.telemetry.events import Event, NodeKilled, OffsetMove, OffsetsReset
 from kafkalab.engine.telemetry.levels import Level, PartitionKey, PartitionLevel, TopicKey
 from kafkalab.engine.telemetry.rules import Rule, RuleChanged

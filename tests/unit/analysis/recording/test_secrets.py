@@ -4,9 +4,9 @@ import pytest
 
 from kafkalab.analysis.recording.file import open_recording, save_recording
 from kafkalab.analysis.recording.frames import RecordedFrame
-from kafkalab.engine.common.known_secrets import KnownSecrets
-from kafkalab.engine.common.passwords import MASK
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.known_secrets import KnownSecrets
+from kafkalab.common.passwords import MASK
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.evidence import CodeLocation, SecretMark, StackSample, StackSampled
 from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted

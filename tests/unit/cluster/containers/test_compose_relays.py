@@ -20,8 +20,8 @@ from kafkalab.cluster.containers.relay_program import End, proxy_header
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.relay import RelaySetup
+from kafkalab.common.endpoints import Entrance
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import Entrance
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.lab.cluster import ClusterHost

@@ -15,7 +15,7 @@ import pytest
 
 from kafkalab import HostError, Lab
 from kafkalab.cluster.commands.cluster import parse_order
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.tools import launch
 from tests.support.fakes.java import JavaMachine
 from tests.support.waiting import wait_for

@@ -19,7 +19,7 @@ from kafkalab import Lab
 from kafkalab.cluster.nodes import process_runner
 from kafkalab.cluster.nodes.process_runner import ProcessRunner
 from kafkalab.cluster.processes.frames import encode_frame, read_frame
-from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeKilled, NodeStarted, NodeStopped

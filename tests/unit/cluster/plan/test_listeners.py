@@ -5,8 +5,8 @@ import pytest
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan import listeners
 from kafkalab.cluster.plan.listeners import DEFAULT_PORT, default_port, plan_listeners
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import Endpoint
 
 NETWORK = "192.168.1.5"
 OWN = Endpoint("KAFKALAB", "localhost", 0, ("127.0.0.1", 0))

@@ -8,7 +8,7 @@ import pytest
 
 from kafkalab import Lab, PortInUse
 from kafkalab.cluster.plan import ports
-from kafkalab.engine.common.endpoints import Endpoint
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.server.connection import reset_on_close
 from tests.support.ports import free_port
 

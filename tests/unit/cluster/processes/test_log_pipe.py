@@ -5,13 +5,13 @@ import sys
 
 import pytest
 
-from kafkalab.cluster.processes.log_format import LINES_WAITING_MAX
+from kafkalab.common.processes.log_format import LINES_WAITING_MAX
 
 pytestmark = pytest.mark.integration
 
 PROGRAM = """
 import logging, sys
-from kafkalab.cluster.processes.log_format import log_to_stderr
+from kafkalab.common.processes.log_format import log_to_stderr
 log_to_stderr("%(message)s")
 for number in range(int(sys.argv[1])):
     logging.warning("line %d %s", number, "x" * 100)

@@ -6,10 +6,10 @@ import os
 import pytest
 
 from kafkalab.analysis.remembered import RUNS_MAX
-from kafkalab.cluster.processes.batch_files import CMD
 from kafkalab.cluster.project.default_ports import DefaultPorts
 from kafkalab.cluster.project.environment import cluster_port, environment_notices, service_environment
 from kafkalab.cluster.project.procfile import ProcfileError, Service, read_procfile
+from kafkalab.common.processes.batch_files import CMD
 
 SHOP = "release: seed\nbilling: python billing.py\nshipping: npm start\n"
 
@@ -143,7 +143,7 @@ def test_a_reference_to_an_unset_port_is_the_port_of_the_service(tmp_path, env, 
 
 
 def test_windows_rejects_a_line_that_cannot_be_translated(tmp_path, monkeypatch):
-    monkeypatch.setattr("kafkalab.cluster.processes.shell._SHELL", (CMD,))
+    monkeypatch.setattr("kafkalab.common.processes.shell._SHELL", (CMD,))
     with pytest.raises(ProcfileError, match=r"line 2: “\$\(”"):
         project(tmp_path, "web: serve\nworker: work $(hostname)\n")
 

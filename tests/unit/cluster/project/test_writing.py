@@ -3,9 +3,9 @@
 import pytest
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.cluster.processes.shell import shell_command
 from kafkalab.cluster.project.procfile import read_procfile
 from kafkalab.cluster.project.writing import procfile_of
+from kafkalab.common.processes.shell import shell_command
 
 
 def line_of(root, command, directory=".", variables=()):

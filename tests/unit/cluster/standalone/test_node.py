@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.standalone.node import single_node_spec
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.endpoints import Endpoint
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec
 

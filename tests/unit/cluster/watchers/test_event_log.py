@@ -16,9 +16,9 @@ from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab import Lab
 from kafkalab.cluster.options import Isolation
-from kafkalab.cluster.processes.log_format import LineFormatter
 from kafkalab.cluster.watchers import event_log
 from kafkalab.cluster.watchers.event_log import PARTITION_LINES_MAX, EventLog
+from kafkalab.common.processes.log_format import LineFormatter
 from kafkalab.engine import telemetry
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, StackSample

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from kafkalab.cluster.containers.relay_program import HEALTH_CHECK, End, proxy_header
-from kafkalab.engine.common.endpoints import Entrance
+from kafkalab.common.endpoints import Entrance
 from kafkalab.engine.server.applications.identification import Identification
 from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.server.entrance import HEADER_TIMEOUT_MS, HEALTHY, WAITING_MAX, EntrancePort

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.common.endpoints import Endpoint
 from kafkalab.engine.common.config import BrokerConfig, ConfigSource, broker_config_view
-from kafkalab.engine.common.endpoints import Endpoint
 from kafkalab.engine.server.identity import identity_settings
 from kafkalab.engine.server.node_spec import NodeSpec
 

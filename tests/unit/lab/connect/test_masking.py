@@ -4,7 +4,7 @@ preserve the passwords.
 
 import pytest
 
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.lab.connect.masking import PasswordMasker, unmasked
 
 

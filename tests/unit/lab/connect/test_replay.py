@@ -6,7 +6,7 @@ from collections.abc import Iterable
 import pytest
 
 from kafkalab.analysis.connect_records import Store, store_of
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.lab.connect.masking import PasswordMasker
 from kafkalab.lab.connect.replay import ConnectReplay
 from kafkalab.records.record import ListedRecord

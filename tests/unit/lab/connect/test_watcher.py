@@ -6,7 +6,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
-from kafkalab.engine.common.passwords import MASK
+from kafkalab.common.passwords import MASK
 from kafkalab.lab.connect import watcher
 from kafkalab.lab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 from tests.support.fakes.connect_worker import FILE_SOURCE, LAB_SETTINGS, PASSWORDS, FakeWorker, write_records

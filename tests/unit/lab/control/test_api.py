@@ -17,14 +17,14 @@ from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.cluster.interface import QUERIES
 from kafkalab.cluster.new_topics import NewTopic
 from kafkalab.cluster.options import ClusterOptions
+from kafkalab.common.web import listener
+from kafkalab.common.web.guards import BODY_BYTES_MAX
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.lab.control.client import ControlClient
 from kafkalab.lab.control.discovery import running_labs
 from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.testing.defaults import TEST_SETTINGS
-from kafkalab.web import listener
-from kafkalab.web.guards import BODY_BYTES_MAX
 from tests.support.http_calls import call
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -7,9 +7,9 @@ import pytest
 from starlette.responses import Response
 
 from kafkalab import Lab
+from kafkalab.common.bind_addresses import bind_addresses
+from kafkalab.common.web.listener import HttpListener, failed_address
 from kafkalab.engine.protocol.messages import ApiKey
-from kafkalab.engine.server.bind_addresses import bind_addresses
-from kafkalab.web.listener import HttpListener, failed_address
 from tests.support.clients.raw_client import RawClient
 from tests.support.http_calls import send
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.integration
 def second_address(monkeypatch):
     """Return the second address of localhost. On Linux without IPv6, another IPv4 loopback address takes the place of ::1."""
     if len(bind_addresses("localhost")) == 1:
-        monkeypatch.setattr("kafkalab.engine.server.bind_addresses.LOOPBACK_IPV6", "127.0.0.2")
+        monkeypatch.setattr("kafkalab.common.bind_addresses.LOOPBACK_IPV6", "127.0.0.2")
     return bind_addresses("localhost")[1]
 
 

@@ -17,7 +17,7 @@ from typer.testing import CliRunner
 from kafkalab import HostError, Lab, RequestRejected
 from kafkalab.cli import commands
 from kafkalab.cluster.queries.applications import ApplicationQueries
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.records import exchange

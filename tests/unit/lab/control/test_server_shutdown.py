@@ -7,7 +7,7 @@ from contextlib import ExitStack, suppress
 import pytest
 from starlette.responses import Response
 
-from kafkalab.web.server import run_server
+from kafkalab.common.web.server import run_server
 
 
 @pytest.mark.integration

@@ -6,7 +6,7 @@ import sys
 import pytest
 from google.protobuf.descriptor_pb2 import FileDescriptorProto
 
-from kafkalab.engine.common import missing_parts
+from kafkalab.common import missing_parts
 from kafkalab.records.formats.protobuf import from_registry
 from kafkalab.registry.schemas import CompatibilityLevel, InvalidSchema, check_compatibility, parse_schema
 

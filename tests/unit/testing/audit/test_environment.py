@@ -21,7 +21,7 @@ def test_the_case_has_the_name_of_its_fault(monkeypatch, tmp_path, given):
 
     cluster = MagicMock(**{"host.data_dir": tmp_path})
     run_application = MagicMock()
-    monkeypatch.setattr("kafkalab.cluster.processes.collector.collect_rarely", lambda: None)
+    monkeypatch.setattr("kafkalab.common.processes.collector.collect_rarely", lambda: None)
     monkeypatch.setattr(import_module("kafkalab.cli.audit"), "logging", MagicMock())
     monkeypatch.setattr(auditor, "audit_cases", run_first_fault)
     monkeypatch.setattr(trial, "CommandCluster", lambda options, secrets: cluster)

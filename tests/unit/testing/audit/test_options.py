@@ -15,7 +15,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.cli import commands
-from kafkalab.cluster.processes import collector
+from kafkalab.common.processes import collector
 from kafkalab.engine.telemetry.findings import Severity
 from kafkalab.testing.audit import auditor
 from kafkalab.testing.audit.progress import Work

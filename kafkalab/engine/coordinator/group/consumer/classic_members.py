@@ -10,10 +10,10 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import UNKNOWN_MEMBER_ID
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup

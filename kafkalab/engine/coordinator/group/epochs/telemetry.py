@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterable, Mapping
 from enum import StrEnum
 from typing import Any
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.group import EpochGroup
 from kafkalab.engine.coordinator.group.epochs.member import EpochMember

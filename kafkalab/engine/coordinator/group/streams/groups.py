@@ -9,8 +9,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.epochs.change import Change

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.config.group_config import TASK_ASSIGNOR
-from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry, Places
 from kafkalab.engine.coordinator.group.streams.assignor import Task
 from kafkalab.engine.coordinator.group.streams.describe import partitions_of

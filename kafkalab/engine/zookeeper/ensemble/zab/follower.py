@@ -8,7 +8,7 @@ win a later election with an incomplete history. It could also lose an election 
 from collections import deque
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.zookeeper import FollowerSynchronized, Synchronization
 from kafkalab.engine.zookeeper.ensemble.zab.interface import ZabState
 from kafkalab.engine.zookeeper.ensemble.zab.member import ZabMember, ZabRole

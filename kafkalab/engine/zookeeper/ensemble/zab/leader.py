@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Final
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.zookeeper import EnsembleLeaderElected
 from kafkalab.engine.zookeeper.ensemble.zab.interface import COUNTER_BITS, ZabState
 from kafkalab.engine.zookeeper.ensemble.zab.member import ZabMember, ZabRole

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any
 
-from kafkalab.engine.common.texts import translatable
+from kafkalab.common.texts import translatable
 from kafkalab.engine.common.time import Alarm, Clock, SampleDelay
 from kafkalab.engine.log.disk.storage import Storage
 from kafkalab.engine.telemetry.hub import TelemetrySink

@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.cli.run import _print_summary
-from kafkalab.engine.common.known_secrets import KnownSecrets
+from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.testing.incidents import earlier_exception_lines
 from kafkalab.testing.report import application_lines
