@@ -22,7 +22,7 @@ SELECT_TEST := -m "$(USUAL) and not integration" --ignore=tests/conformance --ig
 WINE_PYTEST := $(BIN)/python packaging/windows/pytest_on_wine.py -q --dist worksteal
 # Storage, the runner, the exercises and the CLI depend most on the system's files and processes.
 WINDOWS_INTEGRATION := tests/property/log tests/conformance/exercises tests/conformance/faults/test_disk_faults.py \
-	tests/conformance/faults/test_file_errors.py $(addprefix tests/unit/,engine/log engine/server cluster/data_dir runner exercises grading cli)
+	tests/conformance/faults/test_file_errors.py $(addprefix tests/unit/,engine/log engine/server cluster/data_dir runner learn/exercises learn/grading cli)
 
 # Without bytecode caching, each cluster process spends seconds recompiling KafkaLab.
 unexport PYTHONDONTWRITEBYTECODE

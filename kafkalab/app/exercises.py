@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Qt
 
 from kafkalab.app.lessons import LessonHost
-from kafkalab.lessons.errors import LessonError
+from kafkalab.learn.lessons.errors import LessonError
 from kafkalab.ui.language import current_language, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.services.lessons import lessons_of
@@ -31,7 +31,7 @@ class ExerciseHost(QObject):
     def open(self, directory: Path) -> None:
         """Show an exercise, and leave any lesson. This neither runs nor writes anything."""
         from kafkalab.app.open_exercise import OpenExercise
-        from kafkalab.exercises.exercise import read_exercise
+        from kafkalab.learn.exercises.exercise import read_exercise
 
         try:
             exercise = read_exercise(directory, current_language())

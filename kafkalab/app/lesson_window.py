@@ -13,12 +13,12 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, roles_of_nodes
 from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.lesson import Lesson
-from kafkalab.lessons.play import first_view
-from kafkalab.lessons.run import LessonRun
-from kafkalab.lessons.stage import LessonStage
-from kafkalab.lessons.view import LessonView, Phase
+from kafkalab.learn.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.lesson import Lesson
+from kafkalab.learn.lessons.play import first_view
+from kafkalab.learn.lessons.run import LessonRun
+from kafkalab.learn.lessons.stage import LessonStage
+from kafkalab.learn.lessons.view import LessonView, Phase
 from kafkalab.ui.bridge.calls import Several
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
 from kafkalab.ui.bridge.event_pump import EventPump

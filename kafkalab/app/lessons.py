@@ -12,8 +12,8 @@ from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
 from kafkalab.cluster.processes.child_process import ChildProcess
 from kafkalab.lab.remote_host import start_host_process
-from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.errors import LessonError
+from kafkalab.learn.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.errors import LessonError
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.context import WindowContext
@@ -22,10 +22,10 @@ from kafkalab.ui.shell.services.lessons import lessons_of
 if TYPE_CHECKING:
     from kafkalab.app.lesson_window import LessonWindow
     from kafkalab.engine.telemetry.java import JavaKind
-    from kafkalab.lessons.lesson import Lesson
+    from kafkalab.learn.lessons.lesson import Lesson
 
 PRELOAD_GAP_MS: Final = 150
-_SLOW_MODULES: Final = ("kafkalab.lessons.reader", "kafkalab.app.lesson_window")
+_SLOW_MODULES: Final = ("kafkalab.learn.lessons.reader", "kafkalab.app.lesson_window")
 """These modules are preloaded while the user chooses a lesson. They are imported one at a time, so the window can repaint in between."""
 _LATER: Final = Qt.ConnectionType.QueuedConnection
 """The Qt connection type for click handlers. It is queued because a handler may delete the window that was clicked."""

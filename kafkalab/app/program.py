@@ -39,8 +39,8 @@ from kafkalab.common.processes.signals import end_signals
 from kafkalab.lab.control.discovery import lab_at, why_incompatible
 from kafkalab.lab.control.published import published_lab_at
 from kafkalab.lab.remote_host import start_host_process
-from kafkalab.lessons.catalogue import find_lesson
-from kafkalab.puzzles.catalogue import find_puzzle
+from kafkalab.learn.lessons.catalogue import find_lesson
+from kafkalab.learn.puzzles.catalogue import find_puzzle
 from kafkalab.ui.bridge.saved_clusters import Switcher, is_lab, lab_entry
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import SYSTEM, current_language, tr_message

@@ -128,9 +128,9 @@ def app(
 
 
 def _check_lesson(name: str) -> None:
-    from kafkalab.lessons.catalogue import find_lesson
-    from kafkalab.lessons.errors import LessonError
-    from kafkalab.puzzles.catalogue import find_puzzle
+    from kafkalab.learn.lessons.catalogue import find_lesson
+    from kafkalab.learn.lessons.errors import LessonError
+    from kafkalab.learn.puzzles.catalogue import find_puzzle
 
     if find_puzzle(name) is not None:
         return

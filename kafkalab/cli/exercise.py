@@ -13,7 +13,7 @@ from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
 from kafkalab.common.shell_lines import shell_line
 
 if TYPE_CHECKING:
-    from kafkalab.exercises.exercise import Exercise
+    from kafkalab.learn.exercises.exercise import Exercise
 
 NAME: Final = "exercise"
 NO_STARTER: Final = "none"
@@ -33,8 +33,8 @@ def _list(context: typer.Context) -> None:
     """Write a Kafka client, and have it checked under faults. Without a subcommand, list the exercises."""
     if context.invoked_subcommand is not None:
         return
-    from kafkalab.exercises.exercise import BUILT_IN, built_in_exercises
-    from kafkalab.lessons.progress import LessonProgress
+    from kafkalab.learn.exercises.exercise import BUILT_IN, built_in_exercises
+    from kafkalab.learn.lessons.progress import LessonProgress
 
     progress = LessonProgress()
     width = max(map(len, BUILT_IN))
@@ -53,9 +53,9 @@ def start(
 ) -> None:
     """Create a folder with the task and a starter. Existing files are kept."""
     from kafkalab.cli.exercise_output import exercise_option, wrapped
-    from kafkalab.exercises.folders import create_folder
-    from kafkalab.lessons.errors import LessonError
-    from kafkalab.lessons.text import plain
+    from kafkalab.learn.exercises.folders import create_folder
+    from kafkalab.learn.lessons.errors import LessonError
+    from kafkalab.learn.lessons.text import plain
 
     exercise = _find(name, language)
     choices = [*exercise.spec.starters, NO_STARTER]
@@ -97,10 +97,10 @@ def check(
     """
     from kafkalab.cli.exercise_output import CheckPrinter
     from kafkalab.cluster.errors import HostError
-    from kafkalab.exercises.process import check_in_process
-    from kafkalab.exercises.reports import as_json, as_junit, is_report
-    from kafkalab.exercises.runtimes import jars_to_download
-    from kafkalab.lessons.progress import LessonProgress
+    from kafkalab.learn.exercises.process import check_in_process
+    from kafkalab.learn.exercises.reports import as_json, as_junit, is_report
+    from kafkalab.learn.exercises.runtimes import jars_to_download
+    from kafkalab.learn.lessons.progress import LessonProgress
     from kafkalab.tools.java_programs import download_jars
 
     if not os.path.isdir(folder):
@@ -135,7 +135,7 @@ def hint(
 ) -> None:
     """Print a hint."""
     from kafkalab.cli.exercise_output import wrapped
-    from kafkalab.lessons.text import plain
+    from kafkalab.learn.lessons.text import plain
 
     hints = _exercise_in(Path(), name, language).hints
     if number > len(hints):
@@ -145,8 +145,8 @@ def hint(
 
 def _default_parent() -> Path:
     """Put the next exercise beside the last one, also if the learner is still in its folder."""
-    from kafkalab.exercises.exercise import BUILT_IN
-    from kafkalab.exercises.folders import PARENT_NAME
+    from kafkalab.learn.exercises.exercise import BUILT_IN
+    from kafkalab.learn.exercises.folders import PARENT_NAME
 
     current = Path.cwd()
     if current.name in BUILT_IN or current.parent.name == PARENT_NAME:
@@ -155,8 +155,8 @@ def _default_parent() -> Path:
 
 
 def _find(name: str, language: str) -> Exercise:
-    from kafkalab.exercises.exercise import find_exercise
-    from kafkalab.lessons.errors import LessonError
+    from kafkalab.learn.exercises.exercise import find_exercise
+    from kafkalab.learn.lessons.errors import LessonError
 
     if not (len(language) == 2 and language.isalpha()):
         fail(NAME, f"--language takes a code such as en or ko, not {language!r}.", EXIT_USAGE)
@@ -169,7 +169,7 @@ def _find(name: str, language: str) -> Exercise:
 
 
 def _exercise_in(folder: Path, name: str | None, language: str) -> Exercise:
-    from kafkalab.exercises.exercise import BUILT_IN
+    from kafkalab.learn.exercises.exercise import BUILT_IN
 
     if name is None and folder.resolve().name not in BUILT_IN:
         fail(NAME, "This folder is not named after an exercise. Change to the exercise's folder, or add --exercise NAME.", EXIT_USAGE)
@@ -177,7 +177,7 @@ def _exercise_in(folder: Path, name: str | None, language: str) -> Exercise:
 
 
 def _starter_command(exercise: Exercise, folder: Path) -> list[str]:
-    from kafkalab.exercises.folders import starter_in
+    from kafkalab.learn.exercises.folders import starter_in
 
     starter = starter_in(exercise, folder)
     if starter is None:

@@ -12,8 +12,8 @@ from kafkalab.analysis.junit import printable_lines
 from kafkalab.analysis.masking import masked
 from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.shell_lines import shell_line
-from kafkalab.exercises.exercise import BUILT_IN, Exercise
-from kafkalab.exercises.results import CaseResult, CheckResult, Failure
+from kafkalab.learn.exercises.exercise import BUILT_IN, Exercise
+from kafkalab.learn.exercises.results import CaseResult, CheckResult, Failure
 
 WIDTH_MAX: Final = 120
 OUTPUT_LINES_SHOWN: Final = 12

@@ -15,7 +15,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.common.texts import one_line
 
 if TYPE_CHECKING:
-    from kafkalab.lessons.catalogue import LessonEntry
+    from kafkalab.learn.lessons.catalogue import LessonEntry
 
 ALL: Final = "all"
 ALL_PUZZLES: Final = "puzzles"
@@ -42,7 +42,7 @@ def lesson(
     ] = False,
 ) -> None:
     """Learn Kafka on a real cluster. The same lessons are available in the app under Learn."""
-    from kafkalab.lessons.errors import LessonError
+    from kafkalab.learn.lessons.errors import LessonError
 
     if not (len(language) == 2 and language.isascii() and language.isalpha() and language.islower()):
         _exit_with_errors(f"--language takes a code such as en or ko, not {language!r}.")
@@ -81,7 +81,7 @@ def lesson(
 
 def _run_if_puzzle(name: str) -> None:
     """If the name is a puzzle, play it and exit. The name ``puzzles`` lists them."""
-    from kafkalab.puzzles.catalogue import find_puzzle
+    from kafkalab.learn.puzzles.catalogue import find_puzzle
 
     if name == ALL_PUZZLES:
         _list_puzzles()
@@ -104,8 +104,8 @@ def _exit_with_errors(*reasons: str) -> NoReturn:
 
 
 def _find(name: str, language: str) -> list[LessonEntry]:
-    from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
-    from kafkalab.puzzles.catalogue import find_puzzle
+    from kafkalab.learn.lessons.catalogue import course, find_lesson, lessons_in
+    from kafkalab.learn.puzzles.catalogue import find_puzzle
 
     if named := [entry for entry in course(language) if name in (ALL, entry.id, entry.part)]:
         return named
@@ -124,8 +124,8 @@ def _is_collection(name: str, first: LessonEntry) -> bool:
 
 
 def _list(entries: list[LessonEntry]) -> None:
-    from kafkalab.lessons.catalogue import PARTS
-    from kafkalab.lessons.progress import LessonProgress
+    from kafkalab.learn.lessons.catalogue import PARTS
+    from kafkalab.learn.lessons.progress import LessonProgress
 
     progress, part, width = LessonProgress(), "", max(len(entry.id) for entry in entries)
     for entry in entries:
@@ -137,9 +137,9 @@ def _list(entries: list[LessonEntry]) -> None:
 
 
 def _list_puzzles() -> None:
-    from kafkalab.lessons.progress import LessonProgress
-    from kafkalab.puzzles.catalogue import PUZZLES
-    from kafkalab.puzzles.puzzle import MINUTES
+    from kafkalab.learn.lessons.progress import LessonProgress
+    from kafkalab.learn.puzzles.catalogue import PUZZLES
+    from kafkalab.learn.puzzles.puzzle import MINUTES
 
     progress = LessonProgress()
     width = max(len(puzzle.id) for puzzle in PUZZLES)

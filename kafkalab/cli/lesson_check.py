@@ -9,13 +9,13 @@ from concurrent.futures import ThreadPoolExecutor
 from kafkalab.cli.lesson_terminal import LessonPrinter
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import one_line
-from kafkalab.lessons.catalogue import LessonEntry, original_of
-from kafkalab.lessons.check import proofs
-from kafkalab.lessons.errors import LessonError
-from kafkalab.lessons.lesson import Lesson
-from kafkalab.lessons.reader import read_lesson
-from kafkalab.lessons.stage import own_stage
-from kafkalab.lessons.waits import silent_waits
+from kafkalab.learn.lessons.catalogue import LessonEntry, original_of
+from kafkalab.learn.lessons.check import proofs
+from kafkalab.learn.lessons.errors import LessonError
+from kafkalab.learn.lessons.lesson import Lesson
+from kafkalab.learn.lessons.reader import read_lesson
+from kafkalab.learn.lessons.stage import own_stage
+from kafkalab.learn.lessons.waits import silent_waits
 from kafkalab.simulator.scenarios.stage import Violated
 
 

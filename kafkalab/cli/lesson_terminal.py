@@ -14,14 +14,14 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.common.text_files import input_lines
 from kafkalab.common.texts import one_line
 from kafkalab.lab.control.guesses import command_line
-from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.equivalents import ORDER_COMMENT
-from kafkalab.lessons.errors import unknown_word
-from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonPlay
-from kafkalab.lessons.progress import LessonProgress
-from kafkalab.lessons.stage import own_stage
-from kafkalab.lessons.text import Text, plain
-from kafkalab.lessons.view import LessonView, Listing, Phase, StepView
+from kafkalab.learn.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.equivalents import ORDER_COMMENT
+from kafkalab.learn.lessons.errors import unknown_word
+from kafkalab.learn.lessons.play import LOOK_INTERVAL_S, LessonPlay
+from kafkalab.learn.lessons.progress import LessonProgress
+from kafkalab.learn.lessons.stage import own_stage
+from kafkalab.learn.lessons.text import Text, plain
+from kafkalab.learn.lessons.view import LessonView, Listing, Phase, StepView
 
 WIDTH_MAX: Final = 100
 HELP: Final = "Type hint, do (do it for me), tools, python, quit, a command (such as kill 1), or a query (such as show isr orders-0)."

@@ -8,16 +8,16 @@ from typing import Final, NamedTuple
 from kafkalab.cli.lesson_terminal import QUIT, LessonPrinter, Say
 from kafkalab.common.text_files import input_lines
 from kafkalab.engine.capture.field_nodes import FieldNode
-from kafkalab.lessons.progress import LessonProgress
-from kafkalab.puzzles import cards
-from kafkalab.puzzles.catalogue import number_of, puzzle_after
-from kafkalab.puzzles.fields import field_tree, protocol_name
-from kafkalab.puzzles.play import Phase, Play
-from kafkalab.puzzles.position import Broker, Position
-from kafkalab.puzzles.puzzle import Fix, Puzzle
-from kafkalab.puzzles.setup import Setup
-from kafkalab.puzzles.terms import Term
-from kafkalab.puzzles.wording import NEW_GOAL_REASON, allowance_text, message_text, move_text, setup_facts
+from kafkalab.learn.lessons.progress import LessonProgress
+from kafkalab.learn.puzzles import cards
+from kafkalab.learn.puzzles.catalogue import number_of, puzzle_after
+from kafkalab.learn.puzzles.fields import field_tree, protocol_name
+from kafkalab.learn.puzzles.play import Phase, Play
+from kafkalab.learn.puzzles.position import Broker, Position
+from kafkalab.learn.puzzles.puzzle import Fix, Puzzle
+from kafkalab.learn.puzzles.setup import Setup
+from kafkalab.learn.puzzles.terms import Term
+from kafkalab.learn.puzzles.wording import NEW_GOAL_REASON, allowance_text, message_text, move_text, setup_facts
 
 HELP: Final = "Type a number, or undo, restart, hint, fields (of the waiting messages) or quit."
 

@@ -10,7 +10,7 @@ from functools import cache
 from typing import Final, NamedTuple
 
 from kafkalab.common.texts import Translatable
-from kafkalab.lessons.glossary import ENGLISH, glossary
+from kafkalab.learn.lessons.glossary import ENGLISH, glossary
 
 LABEL_WORDS_MAX: Final = 6
 """Glossary terms are underlined only in text with at most this many words. In longer text, the underlines would be distracting."""

@@ -38,11 +38,11 @@ from kafkalab.cluster.new_topics import NewTopic
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.project.procfile import ProjectStart, read_procfile
 from kafkalab.engine.telemetry.identity import Declaration
-from kafkalab.exercises.exercise import find_exercise
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
 from kafkalab.lab.workload import traffic
 from kafkalab.lab.workload.programs.presets import SAMPLE_ANALYTICS
-from kafkalab.lessons.catalogue import find_lesson
+from kafkalab.learn.exercises.exercise import find_exercise
+from kafkalab.learn.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.features.connect.watch import ConnectWatch

@@ -3,9 +3,9 @@
 import argparse
 import time
 
-from kafkalab.puzzles.catalogue import PUZZLES
-from kafkalab.puzzles.search import solve
-from kafkalab.puzzles.solutions import file_text, path_of
+from kafkalab.learn.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.search import solve
+from kafkalab.learn.puzzles.solutions import file_text, path_of
 
 
 def main() -> None:

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/exercises/exercise.py</name>
+    <name>kafkalab/learn/exercises/exercise.py</name>
     <message>
       <source>The file does not exist.</source>
       <translation>그런 파일이 없습니다.</translation>
@@ -41,14 +41,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/exercises/folders.py</name>
+    <name>kafkalab/learn/exercises/folders.py</name>
     <message>
       <source>A starter must be a directory with 1 to {count} files of at most {size} KiB each.</source>
       <translation>시작 코드는 {size} KiB 이하의 파일이 1개에서 {count}개까지 있는 디렉터리여야 합니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/exercises/inputs.py</name>
+    <name>kafkalab/learn/exercises/inputs.py</name>
     <message>
       <source>The field in output.id must differ for each record. Use the seq generator for it.</source>
       <translation>output.id의 필드는 레코드마다 달라야 합니다. 이 필드에 seq 생성기를 사용하세요.</translation>
@@ -71,14 +71,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/exercises/process.py</name>
+    <name>kafkalab/learn/exercises/process.py</name>
     <message>
       <source>The check ended unexpectedly: {reason}.</source>
       <translation>검사가 예기치 않게 끝났습니다: {reason}.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/exercises/runtimes.py</name>
+    <name>kafkalab/learn/exercises/runtimes.py</name>
     <message>
       <source>The Java starter needs a JDK {least} or newer. Install one, then add it to PATH or set JAVA_HOME.</source>
       <translation>Java 시작 코드에는 JDK {least} 이상이 필요합니다. 설치한 뒤 PATH에 추가하거나 JAVA_HOME을 설정하세요.</translation>

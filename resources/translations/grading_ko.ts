@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/grading/advice.py</name>
+    <name>kafkalab/learn/grading/advice.py</name>
     <message>
       <source>Wait until the producer has reported a result for every record that you sent.</source>
       <translation>보낸 모든 레코드의 결과를 프로듀서가 알려 줄 때까지 기다리세요.</translation>
@@ -53,7 +53,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/causes.py</name>
+    <name>kafkalab/learn/grading/causes.py</name>
     <message>
       <source>Your program was still running, but did not send it again.</source>
       <translation>프로그램은 실행 중이었지만 이 레코드를 다시 보내지 않았습니다.</translation>
@@ -252,7 +252,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/check.py</name>
+    <name>kafkalab/learn/grading/check.py</name>
     <message>
       <source>The check was canceled.</source>
       <translation>검사가 취소되었습니다.</translation>
@@ -263,7 +263,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/comparison.py</name>
+    <name>kafkalab/learn/grading/comparison.py</name>
     <message>
       <source>The value {value} is not a JSON object like {example}.</source>
       <translation>{value} 값은 {example} 같은 JSON 객체가 아닙니다.</translation>
@@ -294,7 +294,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/faults.py</name>
+    <name>kafkalab/learn/grading/faults.py</name>
     <message>
       <source>A broker delayed your program's writes.</source>
       <translation>브로커가 프로그램의 쓰기를 지연시켰습니다.</translation>
@@ -341,7 +341,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/judge.py</name>
+    <name>kafkalab/learn/grading/judge.py</name>
     <message>
       <source>{records} and {count} more</source>
       <translation>{records} 외 {count}개</translation>
@@ -416,7 +416,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/overload.py</name>
+    <name>kafkalab/learn/grading/overload.py</name>
     <message>
       <source>This machine is overloaded: the check waited up to {seconds:.1f} s at a time for a CPU. This says nothing about your program. Close other programs, and check again.</source>
       <translation>이 컴퓨터가 과부하 상태입니다. 검사가 CPU를 한 번에 최대 {seconds:.1f}초 기다렸습니다. 프로그램에 대한 판정은 아닙니다. 다른 프로그램을 닫고 다시 검사하세요.</translation>
@@ -427,7 +427,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/program_errors.py</name>
+    <name>kafkalab/learn/grading/program_errors.py</name>
     <message>
       <source>Your program printed {error}, and exited with status {status}.</source>
       <translation>프로그램이 {error} 오류를 출력하고 종료 코드 {status}(으)로 끝났습니다.</translation>
@@ -490,7 +490,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/story.py</name>
+    <name>kafkalab/learn/grading/story.py</name>
     <message>
       <source>{label} ({topic}-{partition}, offset {offset})</source>
       <translation>{label}({topic}-{partition}, 오프셋 {offset})</translation>
@@ -561,7 +561,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/grading/trial.py</name>
+    <name>kafkalab/learn/grading/trial.py</name>
     <message>
       <source>Your program exited by itself, and was restarted.</source>
       <translation>프로그램이 스스로 종료되어 재시작되었습니다.</translation>

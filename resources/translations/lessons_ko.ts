@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/lessons/catalogue.py</name>
+    <name>kafkalab/learn/lessons/catalogue.py</name>
     <message>
       <source>Records</source>
       <translation>레코드</translation>
@@ -46,7 +46,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/conditions.py</name>
+    <name>kafkalab/learn/lessons/conditions.py</name>
     <message>
       <source>Write a condition as QUANTITY OPERATOR VALUE, with spaces around the operator. Valid operators: {signs}</source>
       <translation>조건은 QUANTITY OPERATOR VALUE 형식으로 쓰고, 연산자 앞뒤에 공백을 넣으세요. 사용할 수 있는 연산자: {signs}</translation>
@@ -61,7 +61,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/detours.py</name>
+    <name>kafkalab/learn/lessons/detours.py</name>
     <message>
       <source>This step is not about {name}, which is no longer running.</source>
       <translation>{name}이(가) 더 이상 실행되고 있지 않습니다. 이 단계에서 다루는 대상이 아닙니다.</translation>
@@ -116,14 +116,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/errors.py</name>
+    <name>kafkalab/learn/lessons/errors.py</name>
     <message>
       <source>'{word}' is not valid here. Did you mean '{nearest}'?</source>
       <translation>여기서는 쓸 수 없는 단어입니다: '{word}'. 혹시 '{nearest}'인가요?</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/java_orders.py</name>
+    <name>kafkalab/learn/lessons/java_orders.py</name>
     <message>
       <source>Expected syntax: {usage}</source>
       <translation>다음 형식으로 쓰세요: {usage}</translation>
@@ -150,7 +150,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/manual_orders.py</name>
+    <name>kafkalab/learn/lessons/manual_orders.py</name>
     <message>
       <source>Poll with {name}</source>
       <translation>{name} 폴링</translation>
@@ -197,7 +197,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/orders.py</name>
+    <name>kafkalab/learn/lessons/orders.py</name>
     <message>
       <source>Expected syntax: {usage}</source>
       <translation>다음 형식으로 쓰세요: {usage}</translation>
@@ -212,7 +212,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/outline.py</name>
+    <name>kafkalab/learn/lessons/outline.py</name>
     <message>
       <source>A lesson must have a single title (# Title), followed by a heading (## Step) for each step.</source>
       <translation>레슨에는 # 제목이 하나 있고, 그 뒤에 단계마다 ## 제목이 옵니다.</translation>
@@ -251,28 +251,28 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/play.py</name>
+    <name>kafkalab/learn/lessons/play.py</name>
     <message>
       <source>This condition was not met within {seconds:g} s: {condition}</source>
       <translation>{seconds:g}초 안에 조건이 충족되지 않았습니다: {condition}</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/quantities/schemas.py</name>
+    <name>kafkalab/learn/lessons/quantities/schemas.py</name>
     <message>
       <source>(cannot be read)</source>
       <translation>(읽을 수 없음)</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/quantities/table.py</name>
+    <name>kafkalab/learn/lessons/quantities/table.py</name>
     <message>
       <source>Expected syntax: {usage}</source>
       <translation>다음 형식으로 쓰세요: {usage}</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/reader.py</name>
+    <name>kafkalab/learn/lessons/reader.py</name>
     <message>
       <source>A lesson must have at least one step. Start each step with a heading such as '## Title'.</source>
       <translation>레슨에는 단계가 있어야 합니다: ## 제목</translation>
@@ -355,7 +355,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/readings.py</name>
+    <name>kafkalab/learn/lessons/readings.py</name>
     <message>
       <source>A closing quotation mark is missing.</source>
       <translation>닫는 따옴표가 없습니다.</translation>
@@ -366,7 +366,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/remarks.py</name>
+    <name>kafkalab/learn/lessons/remarks.py</name>
     <message>
       <source>The cluster did not reach the state that this step needs.</source>
       <translation>클러스터가 이 단계에 필요한 상태가 되지 않았습니다.</translation>
@@ -393,14 +393,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/run.py</name>
+    <name>kafkalab/learn/lessons/run.py</name>
     <message>
       <source>An internal error occurred in this lesson. See the KafkaLab log for details.</source>
       <translation>이 레슨에서 KafkaLab에 오류가 생겼습니다. 자세한 내용은 로그에 있습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/schema_orders.py</name>
+    <name>kafkalab/learn/lessons/schema_orders.py</name>
     <message>
       <source>The schema registry is not running.</source>
       <translation>스키마 레지스트리가 실행 중이 아닙니다.</translation>
@@ -447,7 +447,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/settings.py</name>
+    <name>kafkalab/learn/lessons/settings.py</name>
     <message>
       <source>A lesson cannot set {setting}, because it could give access to resources outside the lesson's cluster.</source>
       <translation>레슨에서는 {setting} 설정을 바꿀 수 없습니다. 레슨의 클러스터 밖에 영향을 줄 수 있기 때문입니다.</translation>
@@ -458,7 +458,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/sights.py</name>
+    <name>kafkalab/learn/lessons/sights.py</name>
     <message>
       <source>Unknown control '{name}'. Did you mean {nearest}?</source>
       <translation>'{name}' 컨트롤은 없습니다. 혹시 {nearest}인가요?</translation>
@@ -473,14 +473,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/text.py</name>
+    <name>kafkalab/learn/lessons/text.py</name>
     <message>
       <source>Lessons cannot contain images.</source>
       <translation>레슨에는 이미지를 넣을 수 없습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/lessons/typography.py</name>
+    <name>kafkalab/learn/lessons/typography.py</name>
     <message>
       <source>Replace the typographic character {character} with {typed}.</source>
       <translation>인쇄용 문자 {character} 대신 {typed} 문자를 사용하세요.</translation>

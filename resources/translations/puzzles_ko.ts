@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/puzzles/cards.py</name>
+    <name>kafkalab/learn/puzzles/cards.py</name>
     <message>
       <source>order {order} is still to send</source>
       <translation>주문 {order} 전송 대기 중</translation>
@@ -101,7 +101,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/catalogue/billing.py</name>
+    <name>kafkalab/learn/puzzles/catalogue/billing.py</name>
     <message>
       <source>Never bill an order</source>
       <translation>청구 누락시키기</translation>
@@ -204,7 +204,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/catalogue/replication.py</name>
+    <name>kafkalab/learn/puzzles/catalogue/replication.py</name>
     <message>
       <source>Lose a confirmed order</source>
       <translation>확인된 주문 유실시키기</translation>
@@ -331,7 +331,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/catalogue/sending.py</name>
+    <name>kafkalab/learn/puzzles/catalogue/sending.py</name>
     <message>
       <source>Fake a failure</source>
       <translation>실패로 착각하게 하기</translation>
@@ -454,7 +454,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/fields.py</name>
+    <name>kafkalab/learn/puzzles/fields.py</name>
     <message>
       <source>{api} request, version {version}</source>
       <translation>{api} 요청, 버전 {version}</translation>
@@ -465,7 +465,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/goals.py</name>
+    <name>kafkalab/learn/puzzles/goals.py</name>
     <message>
       <source>The broker has stored order 1</source>
       <translation>브로커가 주문 1을 저장함</translation>
@@ -552,7 +552,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/narration.py</name>
+    <name>kafkalab/learn/puzzles/narration.py</name>
     <message>
       <source>Broker {broker} rejected order {order}, because the ISR is smaller than min.insync.replicas.</source>
       <translation>ISR이 min.insync.replicas보다 작아서 브로커 {broker}이(가) 주문 {order}을(를) 거부했습니다.</translation>
@@ -735,7 +735,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/play.py</name>
+    <name>kafkalab/learn/puzzles/play.py</name>
     <message>
       <source>You found a way that is longer than any that our search has played.</source>
       <translation>탐색한 어떤 순서보다 긴 방법을 찾았습니다.</translation>
@@ -778,7 +778,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/terms.py</name>
+    <name>kafkalab/learn/puzzles/terms.py</name>
     <message>
       <source>Acknowledgment</source>
       <translation>확인 응답</translation>
@@ -889,7 +889,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/puzzles/wording.py</name>
+    <name>kafkalab/learn/puzzles/wording.py</name>
     <message>
       <source>A fix must not trade one error for another, so the goal has changed.</source>
       <translation>해결책이 한 오류를 다른 오류로 바꾸기만 해서는 안 되므로, 목표가 바뀌었습니다.</translation>

@@ -15,7 +15,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QApplication
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.catalogue import PUZZLES
 from kafkalab.ui.features.puzzles.board import TRAVEL_MS
 from tests.support.window.puzzles import click_move, open_puzzle
 from tests.support.window.whole_program import Steps, User, use_program

@@ -6,9 +6,9 @@ import re
 import threading
 from typing import NamedTuple
 
-from kafkalab.exercises.exercise import find_exercise
-from kafkalab.exercises.folders import create_folder
-from kafkalab.exercises.process import check_in_process
+from kafkalab.learn.exercises.exercise import find_exercise
+from kafkalab.learn.exercises.folders import create_folder
+from kafkalab.learn.exercises.process import check_in_process
 
 
 class Solution(NamedTuple):

@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 from kafkalab.lab.workload.programs.roster import ProgramRoster
-from kafkalab.lessons.stage import LessonStage
+from kafkalab.learn.lessons.stage import LessonStage
 
 MANUAL_PAGE: Final = (Path(__file__).parents[2] / "resources" / "manual" / "writing-lessons.md").read_text(encoding="utf-8")
 EXAMPLE: Final[str] = re.findall(r"````markdown\n(.*?)````", MANUAL_PAGE, re.DOTALL)[0]

@@ -12,7 +12,7 @@ from generators.guides import example_cluster
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.copy import CopyOptions, CopySide, plan_copy, run_copy
-from kafkalab.lessons.reader import read_lesson
+from kafkalab.learn.lessons.reader import read_lesson
 from tests.support.lessons import lesson_file
 
 MANUAL = Path(__file__).parents[2] / "resources" / "manual"

@@ -8,17 +8,17 @@ from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QObject, Signal
 
-from kafkalab.lessons.catalogue import LessonEntry, course, figure, lessons_in
-from kafkalab.lessons.exercise_names import BUILT_IN, progress_key
-from kafkalab.lessons.progress import FILE_NAME, LessonProgress
-from kafkalab.lessons.syllabus import OPTIONAL_IDS
-from kafkalab.puzzles.catalogue import PUZZLES
-from kafkalab.puzzles.puzzle import Puzzle
+from kafkalab.learn.lessons.catalogue import LessonEntry, course, figure, lessons_in
+from kafkalab.learn.lessons.exercise_names import BUILT_IN, progress_key
+from kafkalab.learn.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.learn.lessons.syllabus import OPTIONAL_IDS
+from kafkalab.learn.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.puzzle import Puzzle
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import current_language
 
 if TYPE_CHECKING:
-    from kafkalab.exercises.exercise import Exercise
+    from kafkalab.learn.exercises.exercise import Exercise
 
 _FOLDER_KEY: Final = "learn/folder"
 
@@ -65,7 +65,7 @@ class LessonCourse(QObject):
     @cached_property
     def exercises(self) -> list[Exercise]:
         """The built-in programming exercises."""
-        from kafkalab.exercises.exercise import built_in_exercises
+        from kafkalab.learn.exercises.exercise import built_in_exercises
 
         return built_in_exercises(current_language())
 
@@ -73,7 +73,7 @@ class LessonCourse(QObject):
         """Return the exercises in the teacher's directory, which may itself be one."""
         if self.folder is None:
             return []
-        from kafkalab.exercises.exercise import is_exercise
+        from kafkalab.learn.exercises.exercise import is_exercise
 
         try:
             return [path.resolve() for path in (self.folder, *sorted(self.folder.iterdir())) if is_exercise(path)]

@@ -9,7 +9,7 @@ from PySide6.QtCore import QEvent, QSize, Qt, QUrl, Signal
 from PySide6.QtGui import QColor, QFont, QHelpEvent, QTextBlockFormat, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QSizePolicy, QTextBrowser
 
-from kafkalab.lessons.text import Text, TextSpan
+from kafkalab.learn.lessons.text import Text, TextSpan
 from kafkalab.ui.language import with_particles
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.plain_text import visible

@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from kafkalab.exercises.exercise import SPEC_FILE, TASK_FILE, find_exercise, read_exercise
-from kafkalab.lessons.errors import LessonError
+from kafkalab.learn.exercises.exercise import SPEC_FILE, TASK_FILE, find_exercise, read_exercise
+from kafkalab.learn.lessons.errors import LessonError
 from tests.support.fuzzing import RUNS, mutated_bytes
 
 

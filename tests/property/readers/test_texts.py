@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab.analysis.requests.query import InvalidRequestFilter, parse_filter
 from kafkalab.cluster.commands.cluster import COMMANDS, parse_order
-from kafkalab.lessons.errors import LessonError
-from kafkalab.lessons.reader import read_lesson
+from kafkalab.learn.lessons.errors import LessonError
+from kafkalab.learn.lessons.reader import read_lesson
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter

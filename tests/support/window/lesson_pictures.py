@@ -22,8 +22,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QWidget
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.lessons.catalogue import LessonEntry, find_lesson
-from kafkalab.lessons.view import LessonView, Phase
+from kafkalab.learn.lessons.catalogue import LessonEntry, find_lesson
+from kafkalab.learn.lessons.view import LessonView, Phase
 from kafkalab.ui.language import current_language
 from kafkalab.ui.shell.services.lessons import LEARN, lessons_of
 from tests.support.window.clicks import click

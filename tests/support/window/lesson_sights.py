@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QRect
 
-from kafkalab.lessons.view import Phase
+from kafkalab.learn.lessons.view import Phase
 from kafkalab.ui.features.flow.canvas import Canvas
 from kafkalab.ui.features.learn.guide import Guide
 from kafkalab.ui.features.learn.sights import is_displayed

@@ -1,6 +1,6 @@
 """Plays puzzles in the window, through its buttons."""
 
-from kafkalab.puzzles.catalogue import find_puzzle
+from kafkalab.learn.puzzles.catalogue import find_puzzle
 from kafkalab.ui.features.puzzles.feature import PUZZLE
 from kafkalab.ui.features.puzzles.page import PuzzlePage
 from kafkalab.ui.main_window import MainWindow

@@ -26,7 +26,13 @@ from tests.ui.window.fakes import NotingHost
 
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
-SLOW_MODULES: Final = ("numpy", "pyqtgraph", "kafkalab.engine.coordinator.group.service", "kafkalab.exercises", "kafkalab.grading")
+SLOW_MODULES: Final = (
+    "numpy",
+    "pyqtgraph",
+    "kafkalab.engine.coordinator.group.service",
+    "kafkalab.learn.exercises",
+    "kafkalab.learn.grading",
+)
 FIRST_SCREEN: Final = """
 import sys
 from pathlib import Path

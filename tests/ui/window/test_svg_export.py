@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts
-from kafkalab.exercises.exercise import find_exercise
-from kafkalab.exercises.results import CaseResult, Cause, Failure
+from kafkalab.learn.exercises.exercise import find_exercise
+from kafkalab.learn.exercises.results import CaseResult, Cause, Failure
 from kafkalab.records.streams.results import StoreEntry, StorePartition
 from kafkalab.ui.features.flow.topic_view import TopicView
 from kafkalab.ui.features.streams.gap_picture import GapPicture, GapScene, Lane

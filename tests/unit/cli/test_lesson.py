@@ -11,10 +11,10 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands, lesson_terminal
-from kafkalab.lessons import progress
-from kafkalab.lessons.catalogue import course, entry_of
-from kafkalab.lessons.syllabus import COURSE
-from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.learn.lessons import progress
+from kafkalab.learn.lessons.catalogue import course, entry_of
+from kafkalab.learn.lessons.syllabus import COURSE
+from kafkalab.learn.lessons.view import LessonView, Phase, StepView
 from tests.support.fakes.java import java_machine
 from tests.support.lessons import EXAMPLE, PlayedCluster, lesson_file
 from tests.support.waiting import WAIT_S, wait_for
@@ -124,7 +124,7 @@ def terminal(tmp_path):
     (tmp_path / "temporary").mkdir()
     path = lesson_file(tmp_path, EXAMPLE.replace("prepare: remember", "prepare: start-consumer reader orders\nprepare: remember"))
     # Keep lesson progress out of the user's real directory on every platform.
-    script = "import sys, pathlib; from kafkalab.lessons import progress as p; f = pathlib.Path(sys.argv.pop()); p.default_path = lambda: f"
+    script = "import sys, pathlib; from kafkalab.learn.lessons import progress as p; f = pathlib.Path(sys.argv.pop()); p.default_path = lambda: f"
     with subprocess.Popen(
         [sys.executable, "-c", f"{script}; from kafkalab.__main__ import main; main()", "lesson", path, tmp_path / "progress.json"],
         stdin=subprocess.PIPE,

@@ -4,8 +4,8 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
-from kafkalab.lessons import progress
-from kafkalab.puzzles.catalogue import PUZZLES
+from kafkalab.learn.lessons import progress
+from kafkalab.learn.puzzles.catalogue import PUZZLES
 
 
 @pytest.fixture(autouse=True)

@@ -24,12 +24,12 @@ from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, Pr
 from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.engine.telemetry.voice import Voice
-from kafkalab.exercises import reports as exercise_reports
-from kafkalab.exercises.exercise import BUILT_IN
-from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
 from kafkalab.lab.connect.masking import PasswordMasker
 from kafkalab.lab.control.guesses import advice_for, advice_for_option, command_line
 from kafkalab.lab.control.text import result_text
+from kafkalab.learn.exercises import reports as exercise_reports
+from kafkalab.learn.exercises.exercise import BUILT_IN
+from kafkalab.learn.exercises.results import CaseResult, Cause, CheckResult, Failure
 from kafkalab.runner.archive import OutputArchive
 from kafkalab.testing.audit import reports as audit_reports
 from kafkalab.testing.report import application_lines

@@ -8,7 +8,7 @@ from PySide6.QtGui import QCursor, QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QFrame, QWidget
 from shiboken6 import isValid
 
-from kafkalab.lessons.glossary import GlossaryTerm
+from kafkalab.learn.lessons.glossary import GlossaryTerm
 from kafkalab.ui.theme.painter import show_tip
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.widgets.basic import PRESS_KEYS, LinkLabel, announce, label

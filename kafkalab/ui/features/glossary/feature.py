@@ -7,7 +7,7 @@ from functools import partial
 
 from PySide6.QtCore import QRect
 
-from kafkalab.lessons.glossary import GlossaryTerm, glossary, glossary_page
+from kafkalab.learn.lessons.glossary import GlossaryTerm, glossary, glossary_page
 from kafkalab.ui.features.glossary.card import REACH, WIDTH, TermLink, card_of
 from kafkalab.ui.itemmodels.palette_entry import PaletteEntry
 from kafkalab.ui.language import LANGUAGES, current_language, tr

@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
-from kafkalab.lessons.sights import MANUAL_CONTROLS
+from kafkalab.learn.lessons.sights import MANUAL_CONTROLS
 from kafkalab.ui.features.learn.pointer import ACTION_IDS
 from kafkalab.ui.features.learn.sights import is_displayed
 from kafkalab.ui.shell.context import WindowContext
@@ -45,7 +45,7 @@ class ControlFilter(QObject):
         return "plain" in self._controls
 
     def show_only(self, page: Sequence[str], controls: Collection[str]) -> None:
-        """Show only the named controls on ``page``. Both arguments use the names in :mod:`kafkalab.lessons.sights`."""
+        """Show only the named controls on ``page``. Both arguments use the names in :mod:`kafkalab.learn.lessons.sights`."""
         if any(control in MANUAL_CONTROLS for control in controls):
             controls = {*controls, *MANUAL_CONTROLS}
         self._page, self._controls = page, controls

@@ -5,14 +5,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.lessons.errors import LessonError
-from kafkalab.lessons.text import plain
+from kafkalab.learn.lessons.errors import LessonError
+from kafkalab.learn.lessons.text import plain
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.language import current_language, tr, tr_message, trn
 from kafkalab.ui.widgets.tiles import Tile
 
 if TYPE_CHECKING:
-    from kafkalab.exercises.exercise import Exercise
+    from kafkalab.learn.exercises.exercise import Exercise
 
 
 class ExerciseCard(NamedTuple):
@@ -55,7 +55,7 @@ def problem_text(error: LessonError) -> str:
 
 
 def _read_card(course: LessonCourse, directory: Path, number: int) -> ExerciseCard:
-    from kafkalab.exercises.exercise import read_exercise
+    from kafkalab.learn.exercises.exercise import read_exercise
 
     try:
         return card_of(course, read_exercise(directory, current_language()), number)

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.catalogue import LessonEntry
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.features.learn.lesson_words import LESSON_PHRASES
 from kafkalab.ui.itemmodels.palette_entry import PaletteEntry

@@ -10,10 +10,10 @@ from typing import Protocol
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QMessageBox, QPushButton
 
-from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.sights import ALL_CONTROLS
-from kafkalab.lessons.text import Paragraph, TextSpan, plain
-from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.learn.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.sights import ALL_CONTROLS
+from kafkalab.learn.lessons.text import Paragraph, TextSpan, plain
+from kafkalab.learn.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.features.learn.control_filter import ControlFilter
 from kafkalab.ui.features.learn.panel import LessonPanel
 from kafkalab.ui.features.learn.pointer import ACTION_IDS, Pointer
@@ -31,7 +31,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 
 class GuidedRun(Protocol):
-    """The :class:`kafkalab.lessons.run.LessonRun` methods that the learner can trigger. None of them block."""
+    """The :class:`kafkalab.learn.lessons.run.LessonRun` methods that the learner can trigger. None of them block."""
 
     def answer(self, index: int, /) -> None: ...
 

@@ -2,7 +2,7 @@
 
 from PySide6.QtWidgets import QFrame
 
-from kafkalab.lessons.view import Listing
+from kafkalab.learn.lessons.view import Listing
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.widgets.basic import label, set_role

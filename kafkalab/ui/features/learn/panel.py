@@ -9,9 +9,9 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QAbstractButton, QFrame, QPushButton, QWidget
 
-from kafkalab.lessons.sights import ALL_CONTROLS
-from kafkalab.lessons.text import Text
-from kafkalab.lessons.view import FormView, LessonView, Phase, StepView
+from kafkalab.learn.lessons.sights import ALL_CONTROLS
+from kafkalab.learn.lessons.text import Text
+from kafkalab.learn.lessons.view import FormView, LessonView, Phase, StepView
 from kafkalab.ui.features.learn.equivalents import Equivalents
 from kafkalab.ui.features.learn.step_buttons import StepButtons
 from kafkalab.ui.features.learn.step_card import CountdownLine, StepCard, marked, words

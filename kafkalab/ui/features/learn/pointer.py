@@ -9,7 +9,7 @@ from PySide6.QtCore import QObject, QRect, Qt, QTimer, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QMenu, QWidget
 
-from kafkalab.lessons.sights import MANUAL_CONTROLS
+from kafkalab.learn.lessons.sights import MANUAL_CONTROLS
 from kafkalab.ui.features.learn.sights import TABS, node_named, select_program
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import Link, LinkKind
@@ -64,7 +64,7 @@ _IN_FLOW: Final[Mapping[str, str]] = {
     **{verb: verb for verb in ("kill", "restart", "resume")},
 }
 ACTION_IDS: Final[Mapping[str, str]] = {**_OF_NODE, **_OF_PROGRAM, **_OF_TOPIC, **_OTHERS}
-"""Maps the control names in :data:`kafkalab.lessons.sights.CONTROLS` to action ids."""
+"""Maps the control names in :data:`kafkalab.learn.lessons.sights.CONTROLS` to action ids."""
 
 
 class _SupportsChooseSetting(Protocol):

@@ -3,8 +3,8 @@
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.puzzles.catalogue import PUZZLES, number_of
-from kafkalab.puzzles.puzzle import MINUTES, Puzzle
+from kafkalab.learn.puzzles.catalogue import PUZZLES, number_of
+from kafkalab.learn.puzzles.puzzle import MINUTES, Puzzle
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.features.learn.thumbnails import PUZZLE_SKETCHES, Thumbnail
 from kafkalab.ui.language import tr, tr_message, trn

@@ -9,9 +9,9 @@ from PySide6.QtCore import QTimer
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from kafkalab.lessons.catalogue import PARTS, LessonEntry
-from kafkalab.lessons.errors import LessonError
-from kafkalab.puzzles.puzzle import Puzzle
+from kafkalab.learn.lessons.catalogue import PARTS, LessonEntry
+from kafkalab.learn.lessons.errors import LessonError
+from kafkalab.learn.puzzles.puzzle import Puzzle
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.features.learn.exercise_cards import card_of, exercise_tile, folder_cards, problem_text
 from kafkalab.ui.features.learn.puzzle_shelf import puzzle_tile
@@ -27,7 +27,7 @@ from kafkalab.ui.widgets.boxes import STRETCH, Part, hbox, scroll_area, vbox
 from kafkalab.ui.widgets.tiles import Tile, TileSections
 
 if TYPE_CHECKING:
-    from kafkalab.exercises.exercise import Exercise
+    from kafkalab.learn.exercises.exercise import Exercise
 
 TOUR: Final = "help.tour"
 

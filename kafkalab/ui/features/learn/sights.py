@@ -57,7 +57,7 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "held": ("Faults", "all"),
     "findings": ("Findings", "all"),
 }
-"""Maps each keyword in :data:`kafkalab.lessons.sights.PAGES` to a page and tab."""
+"""Maps each keyword in :data:`kafkalab.learn.lessons.sights.PAGES` to a page and tab."""
 _OF_CLIENT: Final = ("client", "client-requests", "client-connections", "client-errors")
 """The keywords whose argument is an application or a client id. The other keywords for the same page take a group."""
 _OF_LEDGER: Final = {"topic-ledger": Link.topic, "group-ledger": Link.group}

@@ -5,7 +5,7 @@ from typing import Final
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
-from kafkalab.lessons.view import LessonView
+from kafkalab.learn.lessons.view import LessonView
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.formats import wrap_words
 from kafkalab.ui.widgets.boxes import hbox, vbox

@@ -10,8 +10,8 @@ from typing import Final
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QButtonGroup, QFrame, QProgressBar, QWidget
 
-from kafkalab.lessons.text import Text, plain
-from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.learn.lessons.text import Text, plain
+from kafkalab.learn.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.bridge.event_pump import wall_ms
 from kafkalab.ui.features.learn.listing import ListingBox
 from kafkalab.ui.language import tr, with_particles

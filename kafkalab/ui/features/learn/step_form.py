@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QWidget
 
-from kafkalab.lessons.view import FormField, FormView
+from kafkalab.learn.lessons.view import FormField, FormView
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.widgets.basic import Chooser, label
 

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QDockWidget, QPushButton, QWidget
 
-from kafkalab.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.catalogue import PUZZLES
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.programs import ClientProgram, RecentRecord

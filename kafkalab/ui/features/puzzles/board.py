@@ -8,9 +8,9 @@ from PySide6.QtCore import QEasingCurve, QLineF, QPoint, QPointF, QRect, QRectF,
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from kafkalab.puzzles.position import Message, Move, Position, Verb
-from kafkalab.puzzles.setup import Setup
-from kafkalab.puzzles.wording import message_text, move_text
+from kafkalab.learn.puzzles.position import Message, Move, Position, Verb
+from kafkalab.learn.puzzles.setup import Setup
+from kafkalab.learn.puzzles.wording import message_text, move_text
 from kafkalab.ui.features.puzzles.layout import HEIGHT_MIN, WIDTH_MIN, lay_out
 from kafkalab.ui.features.puzzles.scene import Button, Pill, Scene, Wire
 from kafkalab.ui.features.puzzles.words import shown

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QWidget
 
-from kafkalab.puzzles.catalogue import PUZZLES
-from kafkalab.puzzles.puzzle import Puzzle
-from kafkalab.puzzles.wording import setup_facts
+from kafkalab.learn.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.puzzle import Puzzle
+from kafkalab.learn.puzzles.wording import setup_facts
 from kafkalab.ui.features.puzzles.words import shown
 from kafkalab.ui.itemmodels.palette_entry import PaletteEntry
 from kafkalab.ui.itemmodels.sidebar import Place

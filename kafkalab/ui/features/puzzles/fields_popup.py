@@ -5,8 +5,8 @@ from typing import Final
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QFrame, QWidget
 
-from kafkalab.puzzles.fields import field_tree, protocol_name
-from kafkalab.puzzles.world.frames import Frame
+from kafkalab.learn.puzzles.fields import field_tree, protocol_name
+from kafkalab.learn.puzzles.world.frames import Frame
 from kafkalab.ui.features.puzzles.words import shown
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.boxes import vbox

@@ -7,10 +7,10 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QWidget
 
-from kafkalab.puzzles.catalogue import PUZZLES, number_of, puzzle_after
-from kafkalab.puzzles.play import Phase, Play
-from kafkalab.puzzles.puzzle import Fix
-from kafkalab.puzzles.wording import NEW_GOAL_REASON, allowance_text
+from kafkalab.learn.puzzles.catalogue import PUZZLES, number_of, puzzle_after
+from kafkalab.learn.puzzles.play import Phase, Play
+from kafkalab.learn.puzzles.puzzle import Fix
+from kafkalab.learn.puzzles.wording import NEW_GOAL_REASON, allowance_text
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.features.puzzles.words import shown
 from kafkalab.ui.language import tr, trn, with_particles

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.puzzles.position import Cargo, Message, Move, Position, Verb
-from kafkalab.puzzles.setup import Setup
-from kafkalab.puzzles.wording import message_text
+from kafkalab.learn.puzzles.position import Cargo, Message, Move, Position, Verb
+from kafkalab.learn.puzzles.setup import Setup
+from kafkalab.learn.puzzles.wording import message_text
 from kafkalab.ui.features.puzzles.party_cards import CardDrawer, button_width
 from kafkalab.ui.features.puzzles.scene import Button, Pill, Scene, Wire
 from kafkalab.ui.features.puzzles.words import shown

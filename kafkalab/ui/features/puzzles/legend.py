@@ -3,7 +3,7 @@
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from kafkalab.puzzles.terms import Term
+from kafkalab.learn.puzzles.terms import Term
 from kafkalab.ui.features.puzzles.words import shown
 from kafkalab.ui.language import tr
 from kafkalab.ui.widgets.basic import label

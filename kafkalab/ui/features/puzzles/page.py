@@ -8,10 +8,10 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QFontMetrics, QFontMetricsF, QHideEvent, QKeyEvent, QKeySequence, QShowEvent
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
-from kafkalab.puzzles.play import Phase, Play
-from kafkalab.puzzles.position import Message, Move
-from kafkalab.puzzles.puzzle import Puzzle
-from kafkalab.puzzles.wording import move_text
+from kafkalab.learn.puzzles.play import Phase, Play
+from kafkalab.learn.puzzles.position import Message, Move
+from kafkalab.learn.puzzles.puzzle import Puzzle
+from kafkalab.learn.puzzles.wording import move_text
 from kafkalab.ui.features.puzzles.board import Board
 from kafkalab.ui.features.puzzles.fields_popup import FieldsPopup
 from kafkalab.ui.features.puzzles.guide import Commands, Guide

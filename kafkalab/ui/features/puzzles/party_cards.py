@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.puzzles import cards
-from kafkalab.puzzles.position import Belief, Broker, ConsumerState, Life, Move, Position, Verb
-from kafkalab.puzzles.setup import ConsumerCode, Setup
+from kafkalab.learn.puzzles import cards
+from kafkalab.learn.puzzles.position import Belief, Broker, ConsumerState, Life, Move, Position, Verb
+from kafkalab.learn.puzzles.setup import ConsumerCode, Setup
 from kafkalab.ui.features.puzzles.scene import Button, Scene
 from kafkalab.ui.features.puzzles.words import shown
 from kafkalab.ui.language import tr

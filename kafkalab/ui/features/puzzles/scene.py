@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from kafkalab.puzzles.position import Message, Move
+from kafkalab.learn.puzzles.position import Message, Move
 from kafkalab.ui.widgets.figures.shapes import Box, Figure, Point
 
 

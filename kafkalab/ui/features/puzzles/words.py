@@ -1,4 +1,4 @@
-"""Translates the texts that come from :mod:`kafkalab.puzzles`."""
+"""Translates the texts that come from :mod:`kafkalab.learn.puzzles`."""
 
 from kafkalab.ui.language import tr_message, with_particles
 

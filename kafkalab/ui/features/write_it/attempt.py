@@ -8,12 +8,12 @@ from PySide6.QtCore import QObject, Signal
 
 from kafkalab.cluster.runs.sources import Sources
 from kafkalab.common.processes.virtual_environment import in_project
-from kafkalab.exercises.exercise import Exercise
-from kafkalab.exercises.folders import create_folder
-from kafkalab.exercises.process import check_in_process
-from kafkalab.exercises.results import CaseResult, CheckResult
-from kafkalab.exercises.runtimes import jars_to_download
-from kafkalab.lessons.errors import LessonError
+from kafkalab.learn.exercises.exercise import Exercise
+from kafkalab.learn.exercises.folders import create_folder
+from kafkalab.learn.exercises.process import check_in_process
+from kafkalab.learn.exercises.results import CaseResult, CheckResult
+from kafkalab.learn.exercises.runtimes import jars_to_download
+from kafkalab.learn.lessons.errors import LessonError
 from kafkalab.ui.bridge.command_text import split_command
 from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.bridge.java import JarsNeed

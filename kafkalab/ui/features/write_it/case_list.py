@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
-from kafkalab.exercises.results import CaseResult, CaseState, Failure
+from kafkalab.learn.exercises.results import CaseResult, CaseState, Failure
 from kafkalab.ui.features.write_it.attempt import Attempt
 from kafkalab.ui.features.write_it.parts import Column, link, paragraph
 from kafkalab.ui.language import tr, tr_message, translatable

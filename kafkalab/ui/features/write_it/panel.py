@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QLayout, QPlainTextEdit, QWidget
 
-from kafkalab.exercises.reports import as_json, as_junit
-from kafkalab.exercises.results import CheckResult
+from kafkalab.learn.exercises.reports import as_json, as_junit
+from kafkalab.learn.exercises.results import CheckResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.features.write_it.attempt import Attempt
 from kafkalab.ui.features.write_it.case_list import CaseList

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from kafkalab.exercises.results import Mark
+from kafkalab.learn.exercises.results import Mark
 from kafkalab.ui.features.write_it.replay_scene import PartitionScene
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.core.links import Link

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.exercises.results import CaseResult, Failure, MarkedRecord
-from kafkalab.exercises.spec import ExerciseSpec
+from kafkalab.learn.exercises.results import CaseResult, Failure, MarkedRecord
+from kafkalab.learn.exercises.spec import ExerciseSpec
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.log_view.records import epochs_of, log_of, main_replica
 

@@ -3,8 +3,8 @@
 import os
 from pathlib import Path
 
-from kafkalab.exercises.exercise import Exercise
-from kafkalab.exercises.folders import PARENT_NAME, starter_in
+from kafkalab.learn.exercises.exercise import Exercise
+from kafkalab.learn.exercises.folders import PARENT_NAME, starter_in
 from kafkalab.ui.bridge.command_text import join_command
 from kafkalab.ui.bridge.saved_items import SavedItems
 

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QMessageBox
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
-from kafkalab.lessons.catalogue import figure
+from kafkalab.learn.lessons.catalogue import figure
 from kafkalab.records.seeding import seed
 from kafkalab.ui.bridge.programs import ProgramState
 from kafkalab.ui.features.flow.commit_dialog import CommitDialog

@@ -10,11 +10,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from kafkalab.lab.workload.orders import CLIENT_ORDERS
-from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.progress import FILE_NAME, LessonProgress
-from kafkalab.lessons.sights import CONTROLS, MANUAL_CONTROLS, PAGES
-from kafkalab.lessons.text import Paragraph, Text, TextSpan
-from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.learn.lessons.catalogue import LessonEntry
+from kafkalab.learn.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.learn.lessons.sights import CONTROLS, MANUAL_CONTROLS, PAGES
+from kafkalab.learn.lessons.text import Paragraph, Text, TextSpan
+from kafkalab.learn.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.event_pump import wall_ms
 from kafkalab.ui.bridge.player import SPEEDS

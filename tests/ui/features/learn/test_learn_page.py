@@ -7,9 +7,9 @@ from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from kafkalab.lessons.catalogue import LessonEntry, figure
-from kafkalab.lessons.syllabus import COURSE_IDS, OPTIONAL_IDS
-from kafkalab.puzzles.catalogue import PUZZLES
+from kafkalab.learn.lessons.catalogue import LessonEntry, figure
+from kafkalab.learn.lessons.syllabus import COURSE_IDS, OPTIONAL_IDS
+from kafkalab.learn.puzzles.catalogue import PUZZLES
 from kafkalab.ui.bridge.guest_settings import GuestSettings
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.learn.lesson_words import LESSON_PHRASES

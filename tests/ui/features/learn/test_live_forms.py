@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog
 
-from kafkalab.lessons.catalogue import find_lesson
-from kafkalab.lessons.reader import read_lesson
-from kafkalab.lessons.syllabus import COURSE_IDS
-from kafkalab.lessons.view import Phase
+from kafkalab.learn.lessons.catalogue import find_lesson
+from kafkalab.learn.lessons.reader import read_lesson
+from kafkalab.learn.lessons.syllabus import COURSE_IDS
+from kafkalab.learn.lessons.view import Phase
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.learn.sights import is_displayed
 from tests.support.window.clicks import click

@@ -13,9 +13,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from kafkalab.lessons.catalogue import entry_of, find_lesson
-from kafkalab.lessons.progress import FILE_NAME, LessonProgress
-from kafkalab.lessons.view import Phase
+from kafkalab.learn.lessons.catalogue import entry_of, find_lesson
+from kafkalab.learn.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.learn.lessons.view import Phase
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.features.java.jars_dialog import JarsDialog

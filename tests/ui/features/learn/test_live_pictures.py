@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.lessons.catalogue import find_lesson
+from kafkalab.learn.lessons.catalogue import find_lesson
 from kafkalab.ui.features.map.tour import Tour, TourStop
 from kafkalab.ui.theme.translator import apply_language
 from tests.support.window.layouts import LAPTOP_SIZE

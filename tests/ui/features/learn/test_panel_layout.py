@@ -8,12 +8,12 @@ import pytest
 from PySide6.QtCore import QEvent, QPoint, QRect
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QScrollArea, QWidget
 
-from kafkalab.lessons.catalogue import course
-from kafkalab.lessons.forms import form_view
-from kafkalab.lessons.lesson import Lesson, fill
-from kafkalab.lessons.readings import LessonReading, Situation
-from kafkalab.lessons.text import plain
-from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.learn.lessons.catalogue import course
+from kafkalab.learn.lessons.forms import form_view
+from kafkalab.learn.lessons.lesson import Lesson, fill
+from kafkalab.learn.lessons.readings import LessonReading, Situation
+from kafkalab.learn.lessons.text import plain
+from kafkalab.learn.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.features.learn.guide import Guide
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.theme.translator import apply_language

@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit
 
-from kafkalab.lessons.syllabus import COURSE_IDS
-from kafkalab.lessons.view import FormField, FormView, Phase
+from kafkalab.learn.lessons.syllabus import COURSE_IDS
+from kafkalab.learn.lessons.view import FormField, FormView, Phase
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.learn.thumbnails import SKETCHES, Thumbnail
 from kafkalab.ui.main_window import MainWindow

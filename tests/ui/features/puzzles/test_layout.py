@@ -5,8 +5,8 @@ from itertools import combinations
 
 import pytest
 
-from kafkalab.puzzles.catalogue import PUZZLES, find_puzzle
-from kafkalab.puzzles.play import Play
+from kafkalab.learn.puzzles.catalogue import PUZZLES, find_puzzle
+from kafkalab.learn.puzzles.play import Play
 from kafkalab.ui.features.puzzles.layout import HEIGHT_MIN, WIDTH_MIN, lay_out
 from kafkalab.ui.language import use_language
 from kafkalab.ui.widgets.figures.painting import measure_text

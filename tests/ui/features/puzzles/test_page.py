@@ -5,10 +5,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QApplication, QFrame, QLabel, QWidget
 
-from kafkalab.puzzles import terms
-from kafkalab.puzzles.catalogue import PUZZLES
-from kafkalab.puzzles.play import Phase
-from kafkalab.puzzles.wording import NEW_GOAL_REASON
+from kafkalab.learn.puzzles import terms
+from kafkalab.learn.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.play import Phase
+from kafkalab.learn.puzzles.wording import NEW_GOAL_REASON
 from kafkalab.ui.features.puzzles.feature import PUZZLE
 from kafkalab.ui.features.puzzles.fields_popup import FieldsPopup
 from kafkalab.ui.shell.parts.stage import FLOW

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.puzzles.catalogue import PUZZLES
+from kafkalab.learn.puzzles.catalogue import PUZZLES
 from kafkalab.ui.features.map.tour import Tour, TourStop
 from kafkalab.ui.features.puzzles.feature import PUZZLE
 from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window

@@ -16,11 +16,11 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.jars import pinned_jars
 from kafkalab.engine.telemetry.evidence import CodeLocation
 from kafkalab.engine.telemetry.java import JavaKind
-from kafkalab.exercises.exercise import BUILT_IN, find_exercise
-from kafkalab.exercises.results import CaseResult, Cause, CheckResult, Failure
-from kafkalab.lessons.catalogue import find_lesson
-from kafkalab.lessons.progress import FILE_NAME, LessonProgress
-from kafkalab.lessons.view import Phase
+from kafkalab.learn.exercises.exercise import BUILT_IN, find_exercise
+from kafkalab.learn.exercises.results import CaseResult, Cause, CheckResult, Failure
+from kafkalab.learn.lessons.catalogue import find_lesson
+from kafkalab.learn.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.learn.lessons.view import Phase
 from kafkalab.ui.features.java.jars_dialog import JarsDialog
 from kafkalab.ui.features.learn.guide import Guide
 from kafkalab.ui.shell.actions.palette_entries import palette_entries

@@ -4,7 +4,7 @@ import psutil
 import pytest
 
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.exercises.exercise import find_exercise
+from kafkalab.learn.exercises.exercise import find_exercise
 from kafkalab.ui.features.write_it.panel import ExercisePanel
 from kafkalab.ui.features.write_it.replay_page import REPLAY
 from tests.support.processes import has_ended

@@ -5,8 +5,8 @@ from itertools import combinations, product
 
 import pytest
 
-from kafkalab.exercises.exercise import find_exercise
-from kafkalab.exercises.results import CaseResult, Cause, Failure, MarkedRecord
+from kafkalab.learn.exercises.exercise import find_exercise
+from kafkalab.learn.exercises.results import CaseResult, Cause, Failure, MarkedRecord
 from kafkalab.ui.features.write_it.replay_partition import HEIGHT, partition_card
 from kafkalab.ui.features.write_it.replay_scene import FailedRun, PartitionScene, scene_of
 from kafkalab.ui.model.cluster import ClusterModel

@@ -4,7 +4,7 @@ from kafkalab.analysis.findings.diagnoses import memory, relays, schemas
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
-from kafkalab.lessons.catalogue import course
+from kafkalab.learn.lessons.catalogue import course
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.listings.findings import of_application, of_group

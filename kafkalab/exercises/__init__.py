@@ -1,1 +1,0 @@
-"""Programming exercises: their files, a learner's folder, and the results of a check. :mod:`kafkalab.grading` runs the checks."""
