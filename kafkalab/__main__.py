@@ -16,8 +16,8 @@ if TYPE_CHECKING:
 
 
 def _own_commands() -> ToolCommand:
-    from kafkalab.cli import commands
     from kafkalab.cli.kafka_tools import as_command
+    from kafkalab.cli.main import commands
 
     return as_command(commands)
 
@@ -60,9 +60,9 @@ def _dispatch() -> None:
 
         sys.stdout.write(reply(words[-1], os.environ.get(LINE_VARIABLE, ""), _own_commands))
     elif name is None:
-        from kafkalab import cli
+        from kafkalab.cli import main as command_line
 
-        cli.main()
+        command_line.main()
     else:
         from kafkalab.tools import launch
 

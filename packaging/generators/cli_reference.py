@@ -8,9 +8,9 @@ from typing import Any, Final, NamedTuple
 
 import typer.main
 
-from kafkalab.cli import commands
 from kafkalab.cli.help_pages import PAGES
 from kafkalab.cli.help_text import example_lines, placeholder
+from kafkalab.cli.main import commands
 from kafkalab.tools.table import TOOLS
 
 PAGE: Final = Path(__file__).parents[2] / "resources" / "manual" / "cli.md"

@@ -11,7 +11,7 @@ from generators.reference_tables import TABLES, render_page
 from generators.tutorial import follow_tutorial
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
 from kafkalab.tools.table import TOOLS, load
 

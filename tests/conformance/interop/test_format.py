@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
 from tests.support.apache.apache_kafka import CLUSTER_ID

@@ -5,8 +5,8 @@ from contextlib import closing
 
 import typer.main
 
-from kafkalab.cli import commands
 from kafkalab.cli.compose_commands import FORWARDED
+from kafkalab.cli.main import commands
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.parser import check_complete, parse
 from kafkalab.tools.table import TOOLS, load, tool_of_program

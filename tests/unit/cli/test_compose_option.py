@@ -14,9 +14,9 @@ import typer.main
 from confluent_kafka.admin import AdminClient, ConfigResource
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.exec import prepare
+from kafkalab.cli.main import commands
 from kafkalab.cluster.errors import HostError
 from tests.support.ports import free_port
 from tests.support.waiting import WAIT_S

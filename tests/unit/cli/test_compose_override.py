@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.containers.compose.cluster import read_compose
 from kafkalab.cluster.containers.compose.relays import relay_source
 from kafkalab.cluster.containers.docker import volumes

@@ -13,7 +13,7 @@ import psutil
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.containers.docker.docker_cli import DockerError, find_relay_host, guess_relay_host
 from kafkalab.cluster.containers.docker.override import RELAY_IMAGE
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions

@@ -3,7 +3,7 @@
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.common.resources import manual_dir
 
 

@@ -12,8 +12,8 @@ import pytest
 import typer
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
 from kafkalab.cli.escaping import EscapingGroup
+from kafkalab.cli.main import commands
 from kafkalab.common.terminal_output import escape_output, unescaped, write_utf8
 from kafkalab.lab.control.client import ControlError
 from kafkalab.tools import launch

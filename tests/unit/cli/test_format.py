@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.engine.common.ids import uuid_from_text
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.files.meta_properties import MetaProperties

@@ -10,7 +10,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import __main__
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.queries.serialization import encode
 from kafkalab.lab.control.arguments import InvalidRequest, from_text_command, operation_named, options_as_pairs
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab

@@ -11,10 +11,10 @@ import pytest
 from typer.main import get_command
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN
 from kafkalab.cli.help_command import TOOL_EXAMPLES
 from kafkalab.cli.help_pages import OPTION_GROUPS, OVERVIEW, PAGES
+from kafkalab.cli.main import commands
 from kafkalab.common.resources import manual_dir
 from kafkalab.lab.control import ctl_help
 from kafkalab.lab.control.ctl_tasks import COMMON, TASKS

@@ -10,7 +10,8 @@ import psutil
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands, lesson_terminal
+from kafkalab.cli import lesson_terminal
+from kafkalab.cli.main import commands
 from kafkalab.learn.lessons import progress
 from kafkalab.learn.lessons.catalogue import course, entry_of
 from kafkalab.learn.lessons.syllabus import COURSE

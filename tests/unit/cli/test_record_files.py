@@ -11,7 +11,7 @@ from string import Template
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.records import sources
 from tests.support.clients.consuming import read_to_end
 from tests.support.clusters.tool_cluster import tool_cluster
@@ -196,7 +196,7 @@ def test_wrong_options(line):
 
 @pytest.mark.integration
 def test_stdin_is_read_without_qt():
-    program = "import atexit, sys; atexit.register(lambda: print('PySide6' in sys.modules)); from kafkalab.cli import main; main()"
+    program = "import atexit, sys; atexit.register(lambda: print('PySide6' in sys.modules)); from kafkalab.cli.main import main; main()"
     words = [sys.executable, "-c", program, "import", "-", "--dry-run"]
     done = subprocess.run(words, input='{"key": "k", "value": "한"}'.encode(), capture_output=True, check=True, timeout=60)
     assert done.stdout.decode().splitlines() == ['{"key": "k", "value": "한", "headers": []}', "False"]

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.attached import poller
 from kafkalab.cluster.attached.host import probe

@@ -12,7 +12,7 @@ from confluent_kafka import Consumer, Producer
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.client.acls import create_acls, describe_acls
 from kafkalab.client.configs import describe_topic
 from kafkalab.client.errors import Cancelled

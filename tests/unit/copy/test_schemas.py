@@ -11,7 +11,7 @@ from confluent_kafka.serialization import SerializationContext
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.client.topics import write_first
 from kafkalab.copy import CopyOptions, CopySide, plan_copy, run_copy
 from kafkalab.copy.sides import registry_address

@@ -10,9 +10,9 @@ from starlette.responses import Response
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab
-from kafkalab.cli import commands
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.lab_registry import registry_of
+from kafkalab.cli.main import commands
 from kafkalab.cluster.saved.folders import delete_cluster
 from kafkalab.common.web.guards import Guard
 from kafkalab.common.web.listener import HttpListener

@@ -14,7 +14,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cli.run import why_none_connected
 from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.runs import Run

@@ -9,7 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 import kafkalab.cli.simulate
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.simulator.checks.history import Anomaly
 from kafkalab.simulator.faults import nemesis
 from kafkalab.simulator.faults.nemesis import ALTERATIONS, KINDS, Episode, Nemesis, plan

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.telemetry.events import LinkCut

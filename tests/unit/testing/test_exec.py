@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -11,9 +11,9 @@ from typer.testing import CliRunner
 
 from kafkalab.analysis.recording.file import save_recording
 from kafkalab.analysis.recording.frames import RecordedFrame
-from kafkalab.cli import commands
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
+from kafkalab.cli.main import commands
 from kafkalab.cluster.data_dir.output_files import keep_output, output_files
 from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.common.known_secrets import own_secrets

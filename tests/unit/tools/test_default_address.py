@@ -7,7 +7,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, OWN_CLUSTER_VARIABLE
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, RunningLab
 from kafkalab.testing.environment import variables_of

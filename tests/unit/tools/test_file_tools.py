@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.tools.console_producer.lines import read_lines
 from tests.support.clients.our_tools import json_lines, run_tool

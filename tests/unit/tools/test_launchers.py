@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
 from kafkalab.cli.kafka_tools import as_command
+from kafkalab.cli.main import commands
 from kafkalab.tools.completion import reply, script
 from kafkalab.tools.launchers import write_launchers
 

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.clusters.forms import AttachForm
 from kafkalab.ui.features.records.view import RecordsView

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication
 from typer.testing import CliRunner
 
 from kafkalab.app.last_cluster import LastCluster, find_last_cluster, note_last_cluster
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.layout import FILE_NAME
 from kafkalab.cluster.saved.entry import SavedCluster

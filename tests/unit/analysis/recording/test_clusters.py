@@ -12,7 +12,7 @@ from kafkalab import HostError, Lab
 from kafkalab.analysis.recording.file import RecordingError, open_recording
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.partitions import partitions_of
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.engine.telemetry.events import NodeKilled, TopicCreated
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX
 from kafkalab.engine.telemetry.levels import LedgerKey, LinksKey, ReplicaKey, TopicKey

@@ -12,7 +12,7 @@ from kafkalab import HostError, Lab
 from kafkalab.analysis.findings.diagnoses.membership import MissedHeartbeats
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.wording import words_of
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.watchers import exited_members
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications import owners

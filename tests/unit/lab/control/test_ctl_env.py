@@ -12,8 +12,9 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands, control
+from kafkalab.cli import control
 from kafkalab.cli.control import ENV_FAILED
+from kafkalab.cli.main import commands
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
 from kafkalab.testing.environment import variables_of

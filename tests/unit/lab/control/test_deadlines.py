@@ -11,7 +11,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import HostError
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.lab.control import client, mirror, stream
 from kafkalab.lab.control.client import ControlClient, ControlError
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, lab_at

@@ -8,7 +8,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import FilterWarning, HostError, Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.client.errors import ConnectionFailed
 from kafkalab.cluster.errors import InvalidArgument
 from kafkalab.lab.control.app import NOTICE_BYTES_MAX

@@ -8,7 +8,7 @@ from confluent_kafka import Producer
 from typer.testing import CliRunner
 
 from kafkalab import Lab
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.queries import findings
 from kafkalab.cluster.watchers.findings import FindingsWatch
 from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE

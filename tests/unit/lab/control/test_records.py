@@ -15,7 +15,7 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab, RequestRejected
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.cluster.queries.applications import ApplicationQueries
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads

@@ -10,7 +10,7 @@ from confluent_kafka import Producer
 from typer.testing import CliRunner
 
 from kafkalab import Errors, HostError, Lab, RequestRejected
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError, ConnectionFailed, Unreachable
 from kafkalab.cluster.errors import InvalidArgument, TaskFailed

@@ -13,7 +13,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.analysis.recording.file import is_recording
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.learn.exercises.exercise import find_exercise
 from kafkalab.learn.exercises.process import check_in_process
 from kafkalab.learn.lessons import progress

@@ -7,7 +7,7 @@ from unittest.mock import MagicMock
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.testing.audit import auditor, trial
 from kafkalab.testing.audit.plans import TrialPlan
 

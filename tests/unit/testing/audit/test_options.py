@@ -14,7 +14,7 @@ from typer.testing import CliRunner
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.cli import commands
+from kafkalab.cli.main import commands
 from kafkalab.common.processes import collector
 from kafkalab.engine.telemetry.findings import Severity
 from kafkalab.testing.audit import auditor
