@@ -8,11 +8,11 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
+from kafkalab.cli.tools.table import TOOLS, tool_of_program
 from kafkalab.common.blocked_imports import block_hypothesis
-from kafkalab.tools.table import TOOLS, tool_of_program
 
 if TYPE_CHECKING:
-    from kafkalab.tools.frame.command import ToolCommand
+    from kafkalab.cli.tools.frame.command import ToolCommand
 
 
 def _own_commands() -> ToolCommand:
@@ -56,7 +56,7 @@ def _dispatch() -> None:
             run_plain(call)
             return
     if name is None and words[:1] == ["__complete"]:
-        from kafkalab.tools.completion import LINE_VARIABLE, reply
+        from kafkalab.cli.tools.completion import LINE_VARIABLE, reply
 
         sys.stdout.write(reply(words[-1], os.environ.get(LINE_VARIABLE, ""), _own_commands))
     elif name is None:
@@ -64,7 +64,7 @@ def _dispatch() -> None:
 
         command_line.main()
     else:
-        from kafkalab.tools import launch
+        from kafkalab.cli.tools import launch
 
         launch.main(name, words, os.path.basename(program))
 

@@ -13,8 +13,8 @@ import typer
 from kafkalab.cli.cluster_options import EXIT_USAGE
 from kafkalab.cli.exec import fail
 from kafkalab.cli.help_pages import PAGES
+from kafkalab.cli.tools.table import TOOLS
 from kafkalab.common.help_layout import entry
-from kafkalab.tools.table import TOOLS
 
 EXIT_FAILED: Final = 1
 MATCHES_MAX: Final = 10
@@ -84,6 +84,6 @@ def _show_in_window(folder: Path, page: str) -> bool:
 
 
 def _open_lesson(name: str) -> None:
-    from kafkalab.tools.launchers import own_command
+    from kafkalab.cli.tools.launchers import own_command
 
     subprocess.Popen([*own_command(), "app", "--lesson", name], stdin=subprocess.DEVNULL)

@@ -96,12 +96,12 @@ def check(
     The exit status is 1 if a case fails, and 125 if the check could not run.
     """
     from kafkalab.cli.exercise_output import CheckPrinter
+    from kafkalab.cli.tools.java_programs import download_jars
     from kafkalab.cluster.errors import HostError
     from kafkalab.learn.exercises.process import check_in_process
     from kafkalab.learn.exercises.reports import as_json, as_junit, is_report
     from kafkalab.learn.exercises.runtimes import jars_to_download
     from kafkalab.learn.lessons.progress import LessonProgress
-    from kafkalab.tools.java_programs import download_jars
 
     if not os.path.isdir(folder):
         fail(NAME, f"{folder} is not a directory.", EXIT_USAGE)

@@ -7,8 +7,8 @@ import typer
 from kafkalab.cli.command_classes import reject_command
 from kafkalab.cli.help_pages import OVERVIEW
 from kafkalab.cli.help_text import section, summary_of
+from kafkalab.cli.tools.table import TOOLS
 from kafkalab.common.help_layout import entry, paragraph
-from kafkalab.tools.table import TOOLS
 
 TOOL_EXAMPLES: Final = (
     "kafkalab topics --list",
@@ -41,7 +41,7 @@ def show_help(
 
 
 def tools_help() -> str:
-    from kafkalab.tools.frame.default_address import EXPLANATION
+    from kafkalab.cli.tools.frame.default_address import EXPLANATION
 
     blocks = [
         "Usage: kafkalab TOOL [OPTIONS]",

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.cli.serve import EXIT_INVALID, run
+from kafkalab.cli.tools.servers.foreground import log_started
 from kafkalab.cluster.containers.variables import setting_name, translate
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.errors import HostError
@@ -28,7 +29,6 @@ from kafkalab.common.processes.log_format import log_to_stderr
 from kafkalab.common.terminal_output import escape_output
 from kafkalab.engine.common.config import ConfigError, Property
 from kafkalab.lab.cluster import ClusterHost
-from kafkalab.tools.servers.foreground import log_started
 
 _log = logging.getLogger("kafkalab.cli.image")
 

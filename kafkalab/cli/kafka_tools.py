@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from kafkalab.cli.tools.table import TOOLS
 from kafkalab.common.terminal_output import unescaped
-from kafkalab.tools.table import TOOLS
 
 if TYPE_CHECKING:
-    from kafkalab.tools.frame.command import ToolCommand
+    from kafkalab.cli.tools.frame.command import ToolCommand
 
 
 def add_tools(commands: typer.Typer) -> None:
@@ -28,7 +28,7 @@ def launchers(
     folder: Annotated[Path, typer.Argument(help="Target directory, for example kafka/bin. Created if it does not exist.")],
 ) -> None:
     """Write kafka-topics.sh and the other scripts to a directory. Add it to PATH, or use it as Kafka's bin directory."""
-    from kafkalab.tools.launchers import write_launchers
+    from kafkalab.cli.tools.launchers import write_launchers
 
     try:
         write_launchers(folder)
@@ -40,7 +40,7 @@ def launchers(
 
 def completion(shell: Annotated[str, typer.Argument(help="Shell: bash, zsh, fish or powershell.")]) -> None:
     """Print a shell completion script for commands, options, topics and groups."""
-    from kafkalab.tools.completion import SHELLS, script
+    from kafkalab.cli.tools.completion import SHELLS, script
 
     if shell not in SHELLS:
         raise typer.BadParameter(f"{shell!r} is not one of {', '.join(SHELLS)}", param_hint="SHELL")
@@ -50,8 +50,8 @@ def completion(shell: Annotated[str, typer.Argument(help="Shell: bash, zsh, fish
 
 def as_command(commands: typer.Typer) -> ToolCommand:
     """Convert the command and option names to the structure that shell completion uses."""
-    from kafkalab.tools.frame.command import ToolCommand
-    from kafkalab.tools.frame.options import Option
+    from kafkalab.cli.tools.frame.command import ToolCommand
+    from kafkalab.cli.tools.frame.options import Option
 
     def convert(command: Any) -> ToolCommand:
         options = [
@@ -67,6 +67,6 @@ def as_command(commands: typer.Typer) -> ToolCommand:
 
 
 def _run_tool(context: typer.Context) -> None:
-    from kafkalab.tools.launch import run
+    from kafkalab.cli.tools.launch import run
 
     raise typer.Exit(run(str(context.info_name), context.args, f"kafkalab {context.info_name}"))

@@ -38,7 +38,7 @@ def missing_java_requirement(lesson: Lesson, *, download: bool) -> str:
     Prompts on the terminal before downloading anything.
     """
     for kind in lesson.java_kinds:
-        from kafkalab.tools.java_programs import provide_jars
+        from kafkalab.cli.tools.java_programs import provide_jars
 
         try:
             provide_jars(kind, download=download)

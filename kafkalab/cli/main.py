@@ -184,8 +184,8 @@ commands.command(cls=CtlCommand, context_settings={"ignore_unknown_options": Tru
 @commands.command(name="dump-log", add_help_option=False, context_settings={"allow_extra_args": True, "ignore_unknown_options": True})
 def dump_log(context: typer.Context) -> None:
     """Print log and index files, like kafka-dump-log.sh. The files are only read, so the node can keep running."""
-    from kafkalab.tools import launch
-    from kafkalab.tools.dump_log import OWN_PROGRAM, is_usage_error
+    from kafkalab.cli.tools import launch
+    from kafkalab.cli.tools.dump_log import OWN_PROGRAM, is_usage_error
 
     status = launch.run("dump-log", context.args, OWN_PROGRAM)
     # Use a separate exit status for usage errors. Unlike kafka-dump-log.sh, this command reserves status 1 for damaged files.
@@ -221,7 +221,7 @@ def format_directories(
     ] = None,
 ) -> None:
     """Format a node's storage directories, like kafka-storage.sh. Apache Kafka nodes can also use them."""
-    from kafkalab.tools.storage.format import FormatOptions, run
+    from kafkalab.cli.tools.storage.format import FormatOptions, run
 
     options = FormatOptions(
         cluster_id=cluster_id,
@@ -240,7 +240,7 @@ def format_directories(
 @commands.command(name="random-uuid")
 def random_uuid() -> None:
     """Generate a cluster ID or directory ID."""
-    from kafkalab.tools.storage.format import random_uuid_text
+    from kafkalab.cli.tools.storage.format import random_uuid_text
 
     typer.echo(random_uuid_text())
 

@@ -94,9 +94,9 @@ def import_file(
 ) -> None:
     """Import records from a file into a topic. The whole file is validated first, and ambiguous input is rejected."""
     from kafkalab.cli import record_transfer
+    from kafkalab.cli.tools.frame.default_address import VARIABLE
     from kafkalab.engine.record.compression import Codec
     from kafkalab.records.files.options import NO_HEADER, ImportOptions, RowLayout, names_in
-    from kafkalab.tools.frame.default_address import VARIABLE
 
     if dry_run:
         bootstrap = os.environ.get(VARIABLE, "") if given_bootstrap is None else given_bootstrap
@@ -170,7 +170,7 @@ def export_file(
 
 def _address(command: str, topic: str, given: str | None) -> str:
     """Return the cluster's address. Exit if it or the topic is missing."""
-    from kafkalab.tools.frame.default_address import default_address
+    from kafkalab.cli.tools.frame.default_address import default_address
 
     if not topic:
         raise typer.BadParameter("this option is required", param_hint="--topic")

@@ -15,6 +15,7 @@ import typer
 
 from kafkalab.cli.lab_registry import registry_of
 from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
+from kafkalab.cli.tools.frame.errors import did_you_mean
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import BrokerError, Cancelled, ClientError
 from kafkalab.client.security import ClientSecurity
@@ -37,7 +38,6 @@ from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.writing.conventions import TopicSurvey
 from kafkalab.records.writing.outcome import NOTHING_WRITTEN, outcome_text
 from kafkalab.records.writing.sending import RETRY_S, Sending
-from kafkalab.tools.frame.errors import did_you_mean
 
 STANDARD_STREAM: Final = "-"
 CLIENT_ID: Final = "kafkalab-import"

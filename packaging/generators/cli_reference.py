@@ -11,7 +11,7 @@ import typer.main
 from kafkalab.cli.help_pages import PAGES
 from kafkalab.cli.help_text import example_lines, placeholder
 from kafkalab.cli.main import commands
-from kafkalab.tools.table import TOOLS
+from kafkalab.cli.tools.table import TOOLS
 
 PAGE: Final = Path(__file__).parents[2] / "resources" / "manual" / "cli.md"
 CLUSTER_COMMANDS: Final = ("app", "serve", "exec", "audit", "up", "compose up", "compose cluster")

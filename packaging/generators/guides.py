@@ -24,8 +24,8 @@ from unittest.mock import patch
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
+from kafkalab.cli.tools.table import tool_of_program
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE
-from kafkalab.tools.table import tool_of_program
 
 ROOT: Final = Path(__file__).parents[2]
 PAGES: Final = (ROOT / "README.md", *sorted((ROOT / "resources" / "manual").glob("*.md")))

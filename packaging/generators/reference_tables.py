@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.analysis.findings.kinds import DIAGNOSES
+from kafkalab.cli.tools.table import TOOLS
 from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.simulator.scenarios.catalogue import SCENARIOS
-from kafkalab.tools.table import TOOLS
 
 MANUAL: Final = Path(__file__).parents[2] / "resources" / "manual"
 

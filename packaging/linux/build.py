@@ -16,7 +16,7 @@ import libraries
 import licences
 
 from kafkalab.cli.qt_libraries import PACKAGE_BY_LIBRARY
-from kafkalab.tools.launchers import write_launchers
+from kafkalab.cli.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent
 GLIBC_MAX: Final = (2, 36)

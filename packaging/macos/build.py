@@ -20,8 +20,8 @@ import licences
 import lief
 from macos import thin
 
+from kafkalab.cli.tools.launchers import write_launchers
 from kafkalab.common import mach_o
-from kafkalab.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent
 ZIG_ARCHITECTURES: Final = {"arm64": "aarch64", "x86_64": "x86_64"}

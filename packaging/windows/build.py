@@ -13,7 +13,7 @@ import libraries
 import licences
 from windows import own_files, sign
 
-from kafkalab.tools.launchers import write_launchers
+from kafkalab.cli.tools.launchers import write_launchers
 
 HERE: Final = Path(__file__).resolve().parent
 GCC: Final = "x86_64-w64-mingw32-gcc"

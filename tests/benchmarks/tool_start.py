@@ -10,7 +10,7 @@ import sys
 import time
 
 from kafkalab import Lab
-from kafkalab.tools.launchers import own_command
+from kafkalab.cli.tools.launchers import own_command
 from tests.support.apache.apache_kafka import java
 from tests.support.apache.apache_tools import MAIN_CLASSES
 

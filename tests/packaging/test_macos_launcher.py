@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.tools.launchers import write_launchers
+from kafkalab.cli.tools.launchers import write_launchers
 
 SOURCE = Path(__file__).parents[2] / "packaging" / "macos" / "launcher.c"
 REPORTER = """

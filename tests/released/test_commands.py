@@ -5,7 +5,7 @@ import sys
 import pytest
 import typer
 
-from kafkalab.tools.frame.errors import UsageError
+from kafkalab.cli.tools.frame.errors import UsageError
 from tests.support.released_commands.documented import commands_in, released_commands
 from tests.support.released_commands.parsing import parse_command
 from tests.support.released_commands.running import TIMEOUT_S, run_command

@@ -12,8 +12,8 @@ from generators.tutorial import follow_tutorial
 
 from kafkalab import Lab
 from kafkalab.cli.main import commands
+from kafkalab.cli.tools.table import TOOLS, load
 from kafkalab.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_place
-from kafkalab.tools.table import TOOLS, load
 
 ROOT = Path(__file__).parents[2]
 MANUAL = ROOT / "resources" / "manual"

@@ -6,6 +6,11 @@ from urllib.parse import parse_qsl
 
 import pytest
 
+from kafkalab.cli.tools.clients.options import is_true
+from kafkalab.cli.tools.frame.call import ToolCall
+from kafkalab.cli.tools.frame.errors import UsageError
+from kafkalab.cli.tools.frame.parser import parse
+from kafkalab.cli.tools.table import load
 from kafkalab.cluster.command import Command, Kind
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.watchers.stacks import StackWatch
@@ -14,11 +19,6 @@ from kafkalab.lab.control.arguments import InvalidRequest, from_strings, from_te
 from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.registry.errors import RegistryError
 from kafkalab.registry.request import Request
-from kafkalab.tools.clients.options import is_true
-from kafkalab.tools.frame.call import ToolCall
-from kafkalab.tools.frame.errors import UsageError
-from kafkalab.tools.frame.parser import parse
-from kafkalab.tools.table import load
 
 
 def ctl(line):

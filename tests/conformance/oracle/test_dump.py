@@ -9,8 +9,8 @@ import pytest
 from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
+from kafkalab.cli.tools.dump_log.files import EXIT_OK, DumpOptions, run
 from kafkalab.engine.log.reader import PartitionReader
-from kafkalab.tools.dump_log.files import EXIT_OK, DumpOptions, run
 from tests.support.apache import apache_kafka
 from tests.support.archives import unpack
 from tests.support.clients.consuming import take

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.tools.servers.registry import REGISTRY_VARIABLE
+from kafkalab.cli.tools.servers.registry import REGISTRY_VARIABLE
 from tests.support.apache.apache_zookeeper import apache_zookeeper
 from tests.support.clients.our_tools import json_lines, run_tool
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for
-from tests.unit.tools.test_servers import command
+from tests.unit.cli.tools.test_servers import command
 
 pytestmark = [
     pytest.mark.needs_java,

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 from unittest.mock import patch
 
-from kafkalab.tools import launch
+from kafkalab.cli.tools import launch
 from tests.support.apache.apache_tools import Said, Tools
 
 

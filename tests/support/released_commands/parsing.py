@@ -7,9 +7,9 @@ import typer.main
 
 from kafkalab.cli.compose_commands import FORWARDED
 from kafkalab.cli.main import commands
-from kafkalab.tools.frame.call import ToolCall
-from kafkalab.tools.frame.parser import check_complete, parse
-from kafkalab.tools.table import TOOLS, load, tool_of_program
+from kafkalab.cli.tools.frame.call import ToolCall
+from kafkalab.cli.tools.frame.parser import check_complete, parse
+from kafkalab.cli.tools.table import TOOLS, load, tool_of_program
 
 CLI = typer.main.get_command(commands)
 

@@ -15,8 +15,8 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
+from kafkalab.cli.tools.table import TOOLS, script_of
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.tools.table import TOOLS, script_of
 from tests.support.apache.apache_kafka import free_port
 from tests.support.released_commands.treatments import treatment_of
 from tests.support.waiting import wait_for

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.tools.launchers import write_launchers
+from kafkalab.cli.tools.launchers import write_launchers
 from kafkalab.ui.bridge import command_links
 from kafkalab.ui.bridge.command_links import CommandLinks, LinkError
 from tests.support.shells import needs_sh

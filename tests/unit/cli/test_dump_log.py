@@ -9,6 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli.main import commands
+from kafkalab.cli.tools.dump_log.files import EXIT_BROKEN, EXIT_OK, DumpOptions, run
 from kafkalab.engine.common.ids import TopicPartition, random_uuid, uuid_to_text
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage
@@ -17,7 +18,6 @@ from kafkalab.engine.protocol.metadata_records import TopicRecord, encode_record
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.control import ControlType, LeaderChange, encode_leader_change
 from kafkalab.engine.record.quorum_records import control_batch
-from kafkalab.tools.dump_log.files import EXIT_BROKEN, EXIT_OK, DumpOptions, run
 from tests.support.fakes.manual_clock import ManualClock
 
 

@@ -14,9 +14,9 @@ from typer.testing import CliRunner
 
 from kafkalab.cli.escaping import EscapingGroup
 from kafkalab.cli.main import commands
+from kafkalab.cli.tools import launch
 from kafkalab.common.terminal_output import escape_output, unescaped, write_utf8
 from kafkalab.lab.control.client import ControlError
-from kafkalab.tools import launch
 
 CONTROLS = "\x00\x07\x08\x1b\r\x7f\x85\x9b\u202e\u2066"
 TEXT = f"한\\{CONTROLS}!"

@@ -15,12 +15,12 @@ from kafkalab.cli.cluster_options import NOTHING_GIVEN
 from kafkalab.cli.help_command import TOOL_EXAMPLES
 from kafkalab.cli.help_pages import OPTION_GROUPS, OVERVIEW, PAGES
 from kafkalab.cli.main import commands
+from kafkalab.cli.tools.table import TOOLS
 from kafkalab.common.resources import manual_dir
 from kafkalab.lab.control import ctl_help
 from kafkalab.lab.control.ctl_tasks import COMMON, TASKS
 from kafkalab.lab.control.operations import OPERATIONS
 from kafkalab.records.format_kinds import READABLE_NAMES, WRITABLE_NAMES
-from kafkalab.tools.table import TOOLS
 from tests.support.released_commands.parsing import parse_command
 from tests.support.released_commands.running import run_command
 from tests.support.released_commands.treatments import treatment_of

@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
+from kafkalab.cli.tools.config_hints import config_hint
+from kafkalab.cli.tools.config_resources import Resource
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.listeners import plan_listeners
 from kafkalab.cluster.plan.settings import node_settings, read_settings
@@ -14,8 +16,6 @@ from kafkalab.cluster.secure.setup import SecuritySetup
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.tls.stores import read_key, read_trusted
-from kafkalab.tools.config_hints import config_hint
-from kafkalab.tools.config_resources import Resource
 from tests.support.clusters.secured_listeners import AUTHORITY, SECRET
 
 pytestmark = pytest.mark.expects_warnings

@@ -6,11 +6,11 @@ from types import SimpleNamespace
 import pytest
 
 from kafkalab.analysis.requests.query import parse_filter as request_filter
+from kafkalab.cli.tools.config_hints import config_hint
+from kafkalab.cli.tools.config_resources import Resource
 from kafkalab.common.amounts import parse_size, read_duration, read_milliseconds
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.search.filters import compile_filter
-from kafkalab.tools.config_hints import config_hint
-from kafkalab.tools.config_resources import Resource
 from kafkalab.ui.itemmodels.row_filter import parse_filter as table_filter
 
 SIZES = {"1000": 1000, "1,500": 1500, "1_000": 1000, "７b": 7, "10k": 10_000, "1.001kB": 1001, "1GB": 10**9, "1.5KiB": 1536}

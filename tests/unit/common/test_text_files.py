@@ -5,14 +5,14 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.cli.tools.frame.call import load_properties
+from kafkalab.cli.tools.operations.input_files import read_text
 from kafkalab.common.text_files import as_utf8, input_lines
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.security.jaas import jaas_sections_of
 from kafkalab.engine.tls.identity_provider import TOKEN_URL, fetch_token
 from kafkalab.engine.tls.stores import read_file
 from kafkalab.testing.audit.feed import parse_feed
-from kafkalab.tools.frame.call import load_properties
-from kafkalab.tools.operations.input_files import read_text
 
 
 def from_stdin(path: Path) -> list[str]:

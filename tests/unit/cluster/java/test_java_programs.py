@@ -14,9 +14,9 @@ import psutil
 import pytest
 
 from kafkalab import HostError, Lab
+from kafkalab.cli.tools import launch
 from kafkalab.cluster.commands.cluster import parse_order
 from kafkalab.common.passwords import MASK
-from kafkalab.tools import launch
 from tests.support.fakes.java import JavaMachine
 from tests.support.waiting import wait_for
 
