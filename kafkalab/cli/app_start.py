@@ -17,7 +17,7 @@ EXIT_FAILED: Final = 1
 def open_app(
     command: str, options: ClusterOptions | Attachment, *, headless_command: str = "serve", follows_command: bool = False, **settings: Any
 ) -> int:
-    """Run the app and return the exit status. ``settings`` are passed to :func:`kafkalab.app.run`."""
+    """Run the app and return the exit status. ``settings`` are passed to :func:`kafkalab.ui.app.run`."""
     from kafkalab.cli.display import no_display, no_qt
 
     def explain(why: str) -> int:
@@ -33,7 +33,7 @@ def open_app(
     process = start_host_process() if isinstance(options, ClusterOptions) else None
     try:
         with long_lived_imports():
-            from kafkalab.app import run as run_window
+            from kafkalab.ui.app import run as run_window
     except ImportError as error:
         if (why := no_qt(error, headless_command)) is None:
             raise
@@ -41,7 +41,7 @@ def open_app(
             process.close()
         return explain(why)
 
-    from kafkalab.app.command_follower import follow_command
+    from kafkalab.ui.app.command_follower import follow_command
 
     on_shown = (lambda session: follow_command(session.window.context)) if follows_command else None
     return run_window(options, process=process, on_shown=on_shown, **settings)

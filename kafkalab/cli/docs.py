@@ -75,7 +75,7 @@ def _show_in_window(folder: Path, page: str) -> bool:
     if is_remote or no_display(os.environ) is not None:
         return False
     try:
-        from kafkalab.app.program import run_manual
+        from kafkalab.ui.app.program import run_manual
     except ImportError:
         return False
     typer.echo("The manual is open in a window. To read it here instead, add --print.", err=True)

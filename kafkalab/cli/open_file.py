@@ -69,7 +69,7 @@ def open_file(
     if not why:
         try:
             with long_lived_imports():
-                from kafkalab.app.program import run_recording, show_open_error
+                from kafkalab.ui.app.program import run_recording, show_open_error
         except ImportError as error:
             if (why := no_qt(error)) is None:
                 raise

@@ -3,7 +3,7 @@
 from importlib.util import find_spec
 from typing import Final
 
-WINDOW: Final = "kafkalab.app"
+WINDOW: Final = "kafkalab.ui"
 _WHOLE_PROGRAM: Final = (
     "This feature requires the full KafkaLab package, but only kafkalab-headless is installed. In the KafkaLab source directory, "
     "run: pip install ."

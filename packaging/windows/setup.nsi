@@ -453,7 +453,7 @@ SectionEnd
 ; Only KafkaLab knows which files belong to a cluster. -B stops Python from writing bytecode files that are not in the file list.
 Function un.DeleteClustersIfAsked
   ${IfNotThen} ${SectionIsSelected} ${DATA_SECTION} ${|} Return ${|}
-  nsExec::ExecToLog '"$INSTDIR\python\python.exe" -I -B -m kafkalab.app.remove_data --delete-clusters'
+  nsExec::ExecToLog '"$INSTDIR\python\python.exe" -I -B -m kafkalab.ui.app.remove_data --delete-clusters'
   Pop $0
   ${If} $0 != 0
     SetErrorLevel ${EXIT_CLUSTERS_LEFT}

@@ -47,7 +47,7 @@ USERS_DATA: Final = dict.fromkeys(
 )
 MAKE_CLUSTERS: Final = """
 from kafkalab import Lab
-from kafkalab.app.places import library_beside, settings_path
+from kafkalab.ui.app.places import library_beside, settings_path
 from kafkalab.cluster.options import ClusterOptions
 
 library = library_beside(settings_path())

@@ -2,14 +2,14 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/app/command_follower.py</name>
+    <name>kafkalab/ui/app/command_follower.py</name>
     <message>
       <source>The cluster keeps running until you close this window.</source>
       <translation>이 창을 닫을 때까지 클러스터는 계속 실행됩니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/compose_containers.py</name>
+    <name>kafkalab/ui/app/compose_containers.py</name>
     <message>
       <source>Run it again</source>
       <translation>다시 실행</translation>
@@ -20,7 +20,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/hosts.py</name>
+    <name>kafkalab/ui/app/hosts.py</name>
     <message>
       <source>The window is closing.</source>
       <translation>창을 닫는 중입니다.</translation>
@@ -39,14 +39,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/lab_session.py</name>
+    <name>kafkalab/ui/app/lab_session.py</name>
     <message>
       <source>Demo traffic is not available in this window.</source>
       <translation>이 창에는 데모 트래픽이 없습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/last_cluster.py</name>
+    <name>kafkalab/ui/app/last_cluster.py</name>
     <message>
       <source>Could not reopen {name}. {reason}</source>
       <translation>{name} 클러스터를 다시 열 수 없습니다. {reason}</translation>
@@ -61,14 +61,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/lesson_window.py</name>
+    <name>kafkalab/ui/app/lesson_window.py</name>
     <message>
       <source>Demo traffic is not available in lessons.</source>
       <translation>레슨에서는 데모 트래픽을 사용할 수 없습니다.</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/own_session.py</name>
+    <name>kafkalab/ui/app/own_session.py</name>
     <message>
       <source>The cluster is not running.</source>
       <translation>클러스터가 실행 중이 아닙니다.</translation>
@@ -119,7 +119,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/recording_window.py</name>
+    <name>kafkalab/ui/app/recording_window.py</name>
     <message>
       <source>The cluster is not running.</source>
       <translation>클러스터가 실행 중이 아닙니다.</translation>
@@ -146,7 +146,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/recordings.py</name>
+    <name>kafkalab/ui/app/recordings.py</name>
     <message>
       <source>Open as a recording</source>
       <translation>녹화로 열기</translation>
@@ -177,14 +177,14 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/saved_incidents.py</name>
+    <name>kafkalab/ui/app/saved_incidents.py</name>
     <message>
       <source>This cluster's past problems are not remembered. {reason}</source>
       <translation>이 클러스터의 지난 문제를 기억할 수 없습니다. {reason}</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/saved_output.py</name>
+    <name>kafkalab/ui/app/saved_output.py</name>
     <message>
       <source>The output of programs is not saved. {reason}</source>
       <translation>프로그램의 출력이 저장되지 않습니다. {reason}</translation>
@@ -195,21 +195,21 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/app/saved_project.py</name>
+    <name>kafkalab/ui/app/saved_project.py</name>
     <message>
       <source>This cluster's applications are not remembered. {reason}</source>
       <translation>이 클러스터의 애플리케이션을 기억할 수 없습니다. {reason}</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/second_start.py</name>
+    <name>kafkalab/ui/app/second_start.py</name>
     <message>
       <source>Choose a directory for the new cluster</source>
       <translation>새 클러스터의 디렉터리 선택</translation>
     </message>
   </context>
   <context>
-    <name>kafkalab/app/session.py</name>
+    <name>kafkalab/ui/app/session.py</name>
     <message>
       <source>Copying {name}…</source>
       <translation>{name} 복사 중…</translation>

@@ -29,7 +29,7 @@ import psutil
 if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
 
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
 
 WATCH_S = 20.0
 SETTLE_S = 8.0
@@ -139,7 +139,7 @@ def run_app(traffic: str, seconds: float) -> None:
     with long_lived_imports():
         from PySide6.QtCore import QTimer
 
-        from kafkalab.app import run
+        from kafkalab.ui.app import run
 
     def advance(program: DesktopApp, steps: Steps) -> None:
         sleep_s = None

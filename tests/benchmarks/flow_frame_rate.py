@@ -18,7 +18,7 @@ from tests.benchmarks.window_figures import BEAT_MS, Steps, run_program, until, 
 from tests.support.window.pictures import flow_of
 
 if TYPE_CHECKING:
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
     from kafkalab.ui.features.flow.canvas import Canvas
 
 WATCH_S = 15.0

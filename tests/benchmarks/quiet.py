@@ -28,7 +28,7 @@ import psutil
 from tests.benchmarks.window_figures import Steps, run_program, until, until_ready
 
 if TYPE_CHECKING:
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
 
 WATCH_S = 12.0
 SETTLE_S = 5.0

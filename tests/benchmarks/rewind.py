@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from tests.benchmarks.window_figures import Steps, run_program, until, until_ready
 
 if TYPE_CHECKING:
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
 
 PARTITIONS, JUMPS, SECONDS = 1_000, 30, 20
 

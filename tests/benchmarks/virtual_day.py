@@ -24,7 +24,7 @@ import psutil
 from kafkalab.common.processes.collector import collect_rarely
 
 if TYPE_CHECKING:
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
 
 DAY_HOURS = 24
 TOTAL_MB_MAX = 500

@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from kafkalab.app import DesktopApp
+    from kafkalab.ui.app import DesktopApp
     from kafkalab.ui.main_window import MainWindow
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
@@ -64,7 +64,7 @@ def run_program(course: Callable[[DesktopApp], Steps]) -> None:
     with long_lived_imports():
         from PySide6.QtCore import Qt, QTimer
 
-        from kafkalab.app import run
+        from kafkalab.ui.app import run
 
     def begin(program: DesktopApp) -> None:
         def beat() -> None:

@@ -27,8 +27,8 @@ sys.path.insert(0, str(ROOT))
 import psutil  # noqa: E402  found once the path is set
 from PySide6.QtCore import QObject, QSettings, Qt, QTimer  # noqa: E402
 
-from kafkalab.app import DesktopApp, run  # noqa: E402
 from kafkalab.cluster.options import ClusterOptions  # noqa: E402
+from kafkalab.ui.app import DesktopApp, run  # noqa: E402
 from kafkalab.ui.bridge.calls import call  # noqa: E402
 from kafkalab.ui.bridge.command_gateway import CommandResult  # noqa: E402
 from kafkalab.ui.shell.frame.layouts import HEIGHT, WIDTH  # noqa: E402

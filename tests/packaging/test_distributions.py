@@ -158,9 +158,9 @@ def test_the_lowest_allowed_versions_work_and_either_distribution_can_be_removed
     environment.create_topic("--secure", "--data-dir", "data")
 
     environment.pip("install", HEADLESS)
-    environment.run("python", "-c", "import kafkalab.app")
+    environment.run("python", "-c", "import kafkalab.ui.app")
     environment.pip("uninstall", "kafkalab-headless")
-    environment.run("python", "-c", "import kafkalab.app")
+    environment.run("python", "-c", "import kafkalab.ui.app")
     environment.pip("install", HEADLESS)
     environment.pass_the_example_of_the_manual()
     environment.pip("uninstall", "kafkalab")

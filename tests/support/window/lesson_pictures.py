@@ -31,7 +31,7 @@ from tests.support.window.lesson_sights import out_of_sight
 from tests.support.window.whole_program import Condition, Steps, User, use_program
 
 if TYPE_CHECKING:
-    from kafkalab.app.lesson_window import LessonWindow
+    from kafkalab.ui.app.lesson_window import LessonWindow
 
 SMALL_CLUSTER: Final = ClusterOptions(brokers=1, controllers=1, combined=True, port=0)
 SETTLE_S: Final = 1.2

@@ -9,10 +9,10 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
-from kafkalab.app import run
-from kafkalab.app.session import Session
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.project.procfile import ProjectStart
+from kafkalab.ui.app import run
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.features.clusters.start_page import StartPage

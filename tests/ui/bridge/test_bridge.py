@@ -321,7 +321,9 @@ def test_failures_of_the_start_say_what_to_do() -> None:
 def test_the_bridge_imports_no_protocol_code_before_the_first_paint() -> None:
     """The API and version tables are exempt, because they are needed to validate options and rules."""
     tables = {f"kafkalab.engine.protocol.{name}" for name in ("apis", "layout", "messages", "names", "release_table", "releases")}
-    code = f"import sys, kafkalab.app; print(any(n.startswith(('kio', 'kafkalab.engine.protocol.')) for n in set(sys.modules) - {tables}))"
+    code = (
+        f"import sys, kafkalab.ui.app; print(any(n.startswith(('kio', 'kafkalab.engine.protocol.')) for n in set(sys.modules) - {tables}))"
+    )
     done = subprocess.run(
         [sys.executable, "-c", code], capture_output=True, text=True, check=True, env={**os.environ, "QT_QPA_PLATFORM": "offscreen"}
     )

@@ -11,11 +11,11 @@ from PySide6.QtCore import QSettings, QTimer
 from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
-from kafkalab.app import DeferredReader, DesktopApp, RestartableHost, default_data_dir, folder_of, run
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cluster.errors import HostError, PortInUse
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.log.files.clean_shutdown import CLEAN_SHUTDOWN_FILE
+from kafkalab.ui.app import DeferredReader, DesktopApp, RestartableHost, default_data_dir, folder_of, run
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.model.core.states import HealthLevel, NodeState

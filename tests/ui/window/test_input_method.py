@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.app.input_method import fallback_variables
+from kafkalab.ui.app.input_method import fallback_variables
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.recording.about import SavedView
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.app.recording_window import RecordingWindow
+from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.features.failover.election_view import ElectionView
 from kafkalab.ui.features.flow.controls import PRESS
 from kafkalab.ui.features.recordings.saved_view import show_view

@@ -17,13 +17,13 @@ from pytestqt.qtbot import QtBot
 from kafkalab import Lab
 from kafkalab.analysis.incidents import StoredIncidents, StoredResolved, StoredText
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject, RememberedRun
-from kafkalab.app.last_cluster import KEY_SETTING
 from kafkalab.cluster.containers.compose.cluster import read_compose
 from kafkalab.cluster.data_dir import incidents_file
 from kafkalab.cluster.data_dir.project_file import FILE_NAME, encode_project, read_project
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.saved.library import Library
 from kafkalab.engine.log.disk.dir_lock import DirLock
+from kafkalab.ui.app.last_cluster import KEY_SETTING
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.features.clusters.forgetting import ForgetDialog

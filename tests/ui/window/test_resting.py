@@ -37,7 +37,7 @@ FIRST_SCREEN: Final = """
 import sys
 from pathlib import Path
 from PySide6.QtCore import QTimer
-from kafkalab.app import run
+from kafkalab.ui.app import run
 from kafkalab.cluster.options import ClusterOptions
 
 def watch(session):

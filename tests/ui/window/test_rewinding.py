@@ -14,11 +14,11 @@ from pytestqt.qtbot import QtBot
 from kafkalab.analysis.recording.about import About, SavedView
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.app.recording_window import RecordingWindow
-from kafkalab.app.recordings import Recordings
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.events import PartitionsAdded
 from kafkalab.engine.telemetry.recorded import FailureNoted
+from kafkalab.ui.app.recording_window import RecordingWindow
+from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.flow.caption import CaptionKind
 from kafkalab.ui.features.recordings.compare_dialog import CompareDialog

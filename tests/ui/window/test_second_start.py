@@ -8,9 +8,9 @@ from PySide6.QtCore import QSettings, Qt, QTimer
 from PySide6.QtWidgets import QApplication, QFileDialog, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
-from kafkalab.app import with_free_folder
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.log.disk.dir_lock import DirLock
+from kafkalab.ui.app import with_free_folder
 from kafkalab.ui.bridge.one_window import WindowSocket, has_window, raise_window, socket_name
 from kafkalab.ui.features.clusters.folder_in_use import FolderInUseDialog
 

@@ -5,9 +5,9 @@ from statistics import fmean
 
 import pytest
 
-from kafkalab.app.attached_focus import focus_of
 from kafkalab.client.tally import RequestTally
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.ui.app.attached_focus import focus_of
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel

@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
-from kafkalab.app import places, remove_data
 from kafkalab.cluster.data_dir.output_files import folder_in, keep_output, output_files
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
@@ -22,6 +21,7 @@ from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.common.config import definition_of
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.runner.archive import OutputArchive
+from kafkalab.ui.app import places, remove_data
 from tests.support.clients.steady_load import Load, check
 
 

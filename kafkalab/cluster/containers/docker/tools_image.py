@@ -49,7 +49,7 @@ RUN python -m kafkalab launchers /opt/kafka/bin \\
     && ln -s /opt/kafka/bin /kafka
 WORKDIR /opt/kafka
 """
-_ONLY_FOR_APP: Final = ("app", "resources", "ui")
+_ONLY_FOR_APP: Final = ("resources", "ui")
 _SOURCE_LABEL: Final = "kafkalab.tools"
 """Holds a digest of what the image was built from. The version does not tell, because it stays the same when a clone is updated."""
 

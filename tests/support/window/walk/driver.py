@@ -13,9 +13,9 @@ import pytest
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.app.program import run
-from kafkalab.app.session import Session
 from kafkalab.cluster.options import ClusterOptions
+from kafkalab.ui.app.program import run
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.core.states import HealthLevel
 from tests.support.window.layouts import unstable_layouts

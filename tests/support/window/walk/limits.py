@@ -7,8 +7,8 @@ import pytest
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.app.exercises import ExerciseHost
-from kafkalab.app.lessons import LessonHost
+from kafkalab.ui.app.exercises import ExerciseHost
+from kafkalab.ui.app.lessons import LessonHost
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.widgets.file_field import FileField

@@ -7,12 +7,12 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
-from kafkalab.app.command_follower import follow_command
 from kafkalab.engine.telemetry.applications import InstanceSummary, PartitionReads, Status, TopicReads, TopicWrites
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel
 from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.records.reading.query import Start
+from kafkalab.ui.app.command_follower import follow_command
 from kafkalab.ui.features.clients.group_switch import GroupSwitch
 from kafkalab.ui.features.clients.overview import ApplicationsTable
 from kafkalab.ui.features.clients.summary import SummaryPage

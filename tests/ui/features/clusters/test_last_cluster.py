@@ -9,13 +9,13 @@ from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QApplication
 from typer.testing import CliRunner
 
-from kafkalab.app.last_cluster import LastCluster, find_last_cluster, note_last_cluster
 from kafkalab.cli.main import commands
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.layout import FILE_NAME
 from kafkalab.cluster.saved.entry import SavedCluster
 from kafkalab.cluster.saved.library import Library
 from kafkalab.engine.log.disk.dir_lock import DirLock
+from kafkalab.ui.app.last_cluster import LastCluster, find_last_cluster, note_last_cluster
 from kafkalab.ui.bridge.one_window import WindowSocket
 from kafkalab.ui.bridge.settings import WindowSettings
 
@@ -115,6 +115,6 @@ def test_any_cluster_option_wins_over_the_last_cluster(
     monkeypatch.setattr("kafkalab.cli.app_start.long_lived_imports", nullcontext)
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
     monkeypatch.setattr("kafkalab.lab.remote_host.start_host_process", lambda: None)
-    monkeypatch.setattr("kafkalab.app.run", lambda _, **named: asked.update(named) or 0)
+    monkeypatch.setattr("kafkalab.ui.app.run", lambda _, **named: asked.update(named) or 0)
     assert CliRunner().invoke(commands, arguments, env=environment).exit_code == 0
     assert asked["reopens_last"] is reopens_last

@@ -18,9 +18,9 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.app.recording_window import RecordingWindow
 from kafkalab.engine.log.cells import VALUE_BYTES_MAX
 from kafkalab.records.formats import FormatChoice, FormatKind, open_format
+from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.features.flow.marks import marks_of
 from kafkalab.ui.features.flow.replica_rows import GRAB_PIN
 from kafkalab.ui.features.flow.timetable import Timetable

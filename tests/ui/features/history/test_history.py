@@ -11,8 +11,6 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.app.recording_window import RecordingWindow
-from kafkalab.app.recordings import Recordings
 from kafkalab.engine.telemetry.recorded import ScenarioEnded
 from kafkalab.simulator.scenarios import catalogue
 from kafkalab.simulator.scenarios.recording_process import record_scenario
@@ -20,6 +18,8 @@ from kafkalab.simulator.scenarios.replication import one_topic
 from kafkalab.simulator.scenarios.scenario import play
 from kafkalab.simulator.scenarios.sim_stage import SimStage
 from kafkalab.simulator.scenarios.stage import ScenarioStage
+from kafkalab.ui.app.recording_window import RecordingWindow
+from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.features.history import stepper
 from kafkalab.ui.features.history.steps import recorded_scenario
 from kafkalab.ui.model.core.states import NodeState

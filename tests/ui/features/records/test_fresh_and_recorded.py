@@ -6,8 +6,8 @@ from PySide6.QtCore import QSettings
 
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.app.recordings import Recordings
 from kafkalab.records.record import TransactionStatus
+from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.features.recordings.save_dialog import save
 from kafkalab.ui.features.records.model import KEY
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC

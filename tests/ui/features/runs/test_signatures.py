@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalab.analysis.remembered import RememberedRun
-from kafkalab.app.run_signatures import from_store, to_store
+from kafkalab.ui.app.run_signatures import from_store, to_store
 from kafkalab.ui.bridge.launcher import SavedRun
 from kafkalab.ui.bridge.saved_items import SavedItems
 

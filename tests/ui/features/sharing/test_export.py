@@ -12,7 +12,7 @@ from PySide6.QtCore import QCoreApplication, QSettings, Qt
 from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.app.recording_window import RecordingWindow
+from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.features.sharing.dialog import WebPageDialog
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.services.flow import flow_page, show_flow

@@ -4,10 +4,10 @@ import pytest
 from PySide6.QtCore import Qt
 from pytestqt.qtbot import QtBot
 
-from kafkalab.app.hosts import RestartableHost
 from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
+from kafkalab.ui.app.hosts import RestartableHost
 from kafkalab.ui.features.topics.partitions_tab import PartitionsTab
 from kafkalab.ui.model.log_view.lanes import RecordKind
 from kafkalab.ui.shell.services.log import show_log

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QLabel, QPushButton
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, TracedRecord, TraceSubject
-from kafkalab.app.recordings import Recordings
 from kafkalab.records.formats import RegistryAddress
+from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.recordings.save_dialog import save
 from kafkalab.ui.features.writing.dead_letter_dialog import DeadLetterDialog

@@ -10,8 +10,6 @@ import pytest
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QFileDialog, QLabel
 
-from kafkalab.app.exercises import ExerciseHost
-from kafkalab.app.lessons import LessonHost
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.jars import pinned_jars
 from kafkalab.engine.telemetry.evidence import CodeLocation
@@ -21,6 +19,8 @@ from kafkalab.learn.exercises.results import CaseResult, Cause, CheckResult, Fai
 from kafkalab.learn.lessons.catalogue import find_lesson
 from kafkalab.learn.lessons.progress import FILE_NAME, LessonProgress
 from kafkalab.learn.lessons.view import Phase
+from kafkalab.ui.app.exercises import ExerciseHost
+from kafkalab.ui.app.lessons import LessonHost
 from kafkalab.ui.features.java.jars_dialog import JarsDialog
 from kafkalab.ui.features.learn.guide import Guide
 from kafkalab.ui.shell.actions.palette_entries import palette_entries

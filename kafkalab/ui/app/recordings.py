@@ -13,7 +13,7 @@ from kafkalab.ui.widgets.actions import Action
 
 if TYPE_CHECKING:
     from kafkalab.analysis.recording.recording import Recording
-    from kafkalab.app.recording_window import RecordingWindow
+    from kafkalab.ui.app.recording_window import RecordingWindow
 
 
 class Application(QApplication):
@@ -75,7 +75,7 @@ class Recordings(QObject):
 
     def show(self, path: Path, recording: Recording, at_ms: float | None = None) -> RecordingWindow:
         """Show an already loaded recording in a new window."""
-        from kafkalab.app.recording_window import RecordingWindow
+        from kafkalab.ui.app.recording_window import RecordingWindow
 
         opened = RecordingWindow(path, recording, self._settings, at_ms)
         self.windows.append(opened)

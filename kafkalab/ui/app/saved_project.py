@@ -5,15 +5,15 @@ from functools import partial
 from pathlib import Path
 
 from kafkalab.analysis.remembered import RememberedApplication, RememberedProject
-from kafkalab.app.autosave import Autosave
-from kafkalab.app.crashes import crashes_of, report_of, without_secrets
-from kafkalab.app.own_session import DesktopApp
-from kafkalab.app.places import folder_of
-from kafkalab.app.run_signatures import from_store, to_store
 from kafkalab.cluster.data_dir.json_file import UnusableFile
 from kafkalab.cluster.data_dir.project_file import FILE_NAME, encode_project, read_project
 from kafkalab.cluster.project.procfile import Procfile, ProcfileError, read_procfile
 from kafkalab.engine.telemetry.identity import application_labels
+from kafkalab.ui.app.autosave import Autosave
+from kafkalab.ui.app.crashes import crashes_of, report_of, without_secrets
+from kafkalab.ui.app.own_session import DesktopApp
+from kafkalab.ui.app.places import folder_of
+from kafkalab.ui.app.run_signatures import from_store, to_store
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message

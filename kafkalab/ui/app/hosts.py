@@ -8,7 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from kafkalab.app.places import with_folder
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
 from kafkalab.cluster.attached.focus import ALL_OFFSETS, Focus
 from kafkalab.cluster.commands.cluster import ForwardedCommands
@@ -22,6 +21,7 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.lab.remote_host import RemoteClusterHost
+from kafkalab.ui.app.places import with_folder
 from kafkalab.ui.model.core.attachment import Attachment
 
 if TYPE_CHECKING:

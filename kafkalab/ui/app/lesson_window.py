@@ -8,7 +8,6 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from kafkalab.app.hosts import DeferredReader, RestartableHost
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER, roles_of_nodes
 from kafkalab.cluster.processes.child_process import ChildProcess
@@ -19,6 +18,7 @@ from kafkalab.learn.lessons.play import first_view
 from kafkalab.learn.lessons.run import LessonRun
 from kafkalab.learn.lessons.stage import LessonStage
 from kafkalab.learn.lessons.view import LessonView, Phase
+from kafkalab.ui.app.hosts import DeferredReader, RestartableHost
 from kafkalab.ui.bridge.calls import Several
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult, SubmittedCommand
 from kafkalab.ui.bridge.event_pump import EventPump

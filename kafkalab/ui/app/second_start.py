@@ -6,9 +6,9 @@ from pathlib import Path
 from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QApplication, QFileDialog
 
-from kafkalab.app.places import folder_of
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock
+from kafkalab.ui.app.places import folder_of
 from kafkalab.ui.bridge.saved_clusters import tell_window
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr

@@ -15,9 +15,6 @@ from PySide6.QtCore import QSettings, Qt, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.app.hosts import DeferredReader, RestartableHost
-from kafkalab.app.places import folder_of
-from kafkalab.app.session import Session
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.data_dir.traffic_state import TrafficState, read_traffic_state
 from kafkalab.cluster.errors import DataDirInUse, HostError, PortInUse, ZooKeeperPortInUse
@@ -28,6 +25,9 @@ from kafkalab.cluster.saved.folders import is_of_kafka
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, running_labs, why_incompatible
 from kafkalab.lab.workload.remote import APP_DEMO, RemoteWorkload
+from kafkalab.ui.app.hosts import DeferredReader, RestartableHost
+from kafkalab.ui.app.places import folder_of
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher, lab_entry
 from kafkalab.ui.bridge.settings import IDENTIFY_PROCESSES, REMOVE_EXITED_MEMBERS
@@ -36,7 +36,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.widgets.actions import Action
 
 if TYPE_CHECKING:
-    from kafkalab.app.compose_containers import ComposeContainers
+    from kafkalab.ui.app.compose_containers import ComposeContainers
     from kafkalab.ui.bridge.one_window import WindowSocket
 
 _log = logging.getLogger(__name__)
@@ -78,7 +78,7 @@ class DesktopApp(Session):
         self.window.data_folder = folder_of(options)
         self._containers: ComposeContainers | None = None
         if switcher.current.containers is not None:
-            from kafkalab.app import compose_containers
+            from kafkalab.ui.app import compose_containers
 
             self._containers = compose_containers.ComposeContainers(self.window, switcher.current.containers, host.forward)
         host.on_ended = self._cluster_ended.emit

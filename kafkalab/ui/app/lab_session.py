@@ -5,11 +5,11 @@ import threading
 from PySide6.QtCore import QSettings, Qt, Signal
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.app.hosts import DeferredReader
-from kafkalab.app.own_session import GOODBYE_TIMEOUT_S
-from kafkalab.app.session import Session
 from kafkalab.lab.control.discovery import RunningLab
 from kafkalab.lab.control.mirror import LabMirror
+from kafkalab.ui.app.hosts import DeferredReader
+from kafkalab.ui.app.own_session import GOODBYE_TIMEOUT_S
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.language import tr, tr_message

@@ -20,12 +20,12 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.lessons import lessons_of
 
 if TYPE_CHECKING:
-    from kafkalab.app.lesson_window import LessonWindow
     from kafkalab.engine.telemetry.java import JavaKind
     from kafkalab.learn.lessons.lesson import Lesson
+    from kafkalab.ui.app.lesson_window import LessonWindow
 
 PRELOAD_GAP_MS: Final = 150
-_SLOW_MODULES: Final = ("kafkalab.learn.lessons.reader", "kafkalab.app.lesson_window")
+_SLOW_MODULES: Final = ("kafkalab.learn.lessons.reader", "kafkalab.ui.app.lesson_window")
 """These modules are preloaded while the user chooses a lesson. They are imported one at a time, so the window can repaint in between."""
 _LATER: Final = Qt.ConnectionType.QueuedConnection
 """The Qt connection type for click handlers. It is queued because a handler may delete the window that was clicked."""
@@ -76,7 +76,7 @@ class LessonHost(QObject):
             go_on = partial(QTimer.singleShot, 0, self, partial(self._open, entry, lesson, unchecked[1:]))
             with_java(self._shown.context, unchecked[0], go_on)
             return False
-        from kafkalab.app.lesson_window import LessonWindow
+        from kafkalab.ui.app.lesson_window import LessonWindow
 
         before, replaced = self.current, self._shown
         process, self._spare = self._spare, None

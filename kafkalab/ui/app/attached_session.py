@@ -3,9 +3,9 @@
 from PySide6.QtCore import QSettings
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.app.attached_focus import focus_of
-from kafkalab.app.hosts import AttachedHost, DeferredReader
-from kafkalab.app.session import Session
+from kafkalab.ui.app.attached_focus import focus_of
+from kafkalab.ui.app.hosts import AttachedHost, DeferredReader
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.features.clusters.attached import AttachedWindow

@@ -10,9 +10,9 @@ from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.app.recording_window import RecordingWindow
 from kafkalab.learn.exercises.exercise import Exercise
 from kafkalab.learn.exercises.results import CaseResult
+from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.bridge.guest_settings import GuestSettings
 from kafkalab.ui.bridge.java import JarsNeed
 from kafkalab.ui.bridge.jobs import Job

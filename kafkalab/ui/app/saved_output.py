@@ -5,10 +5,10 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject
 
-from kafkalab.app.own_session import DesktopApp
-from kafkalab.app.places import folder_of
 from kafkalab.cluster.data_dir.json_file import UnusableFile
 from kafkalab.cluster.data_dir.output_files import delete_output, folder_in, keep_output
+from kafkalab.ui.app.own_session import DesktopApp
+from kafkalab.ui.app.places import folder_of
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.settings import KEEP_OUTPUT
 from kafkalab.ui.language import tr

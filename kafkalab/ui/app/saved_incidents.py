@@ -3,12 +3,12 @@
 from pathlib import Path
 
 from kafkalab.analysis.incidents import StoredIncidents
-from kafkalab.app.autosave import Autosave
-from kafkalab.app.own_session import DesktopApp
-from kafkalab.app.places import folder_of
-from kafkalab.app.session import Session
 from kafkalab.cluster.data_dir.incidents_file import FILE_NAME, encode_incidents, read_incidents
 from kafkalab.cluster.data_dir.json_file import UnusableFile
+from kafkalab.ui.app.autosave import Autosave
+from kafkalab.ui.app.own_session import DesktopApp
+from kafkalab.ui.app.places import folder_of
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.files import replace_file
 from kafkalab.ui.language import tr, tr_message

@@ -5,8 +5,8 @@ files.
 import sys
 from typing import Final
 
-from kafkalab.app.places import library_beside, settings_path
 from kafkalab.lab.control.discovery import remove_unused_directory
+from kafkalab.ui.app.places import library_beside, settings_path
 
 CONSENT: Final = "--delete-clusters"
 """The command-line argument that confirms the deletion. Nothing is deleted without it."""

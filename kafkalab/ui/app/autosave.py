@@ -6,8 +6,8 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QTimer
 
-from kafkalab.app.session import Session
 from kafkalab.cluster.data_dir.json_file import UnusableFile
+from kafkalab.ui.app.session import Session
 
 _log = logging.getLogger(__name__)
 

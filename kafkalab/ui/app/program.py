@@ -15,17 +15,6 @@ from PySide6.QtCore import QSettings, Qt, QTimer
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication, QWidget
 
-from kafkalab.app.input_method import fallback_variables
-from kafkalab.app.last_cluster import LastCluster, find_last_cluster
-from kafkalab.app.own_session import DesktopApp
-from kafkalab.app.places import NAME, library_beside, settings_path
-from kafkalab.app.recordings import Application, Recordings
-from kafkalab.app.saved_incidents import OwnIncidents, SavedIncidents
-from kafkalab.app.saved_output import OutputKeeping
-from kafkalab.app.saved_project import SavedProject
-from kafkalab.app.saved_rules import SavedRules
-from kafkalab.app.second_start import with_free_folder
-from kafkalab.app.session import Session
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
@@ -41,6 +30,17 @@ from kafkalab.lab.control.published import published_lab_at
 from kafkalab.lab.remote_host import start_host_process
 from kafkalab.learn.lessons.catalogue import find_lesson
 from kafkalab.learn.puzzles.catalogue import find_puzzle
+from kafkalab.ui.app.input_method import fallback_variables
+from kafkalab.ui.app.last_cluster import LastCluster, find_last_cluster
+from kafkalab.ui.app.own_session import DesktopApp
+from kafkalab.ui.app.places import NAME, library_beside, settings_path
+from kafkalab.ui.app.recordings import Application, Recordings
+from kafkalab.ui.app.saved_incidents import OwnIncidents, SavedIncidents
+from kafkalab.ui.app.saved_output import OutputKeeping
+from kafkalab.ui.app.saved_project import SavedProject
+from kafkalab.ui.app.saved_rules import SavedRules
+from kafkalab.ui.app.second_start import with_free_folder
+from kafkalab.ui.app.session import Session
 from kafkalab.ui.bridge.saved_clusters import Switcher, is_lab, lab_entry
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import SYSTEM, current_language, tr_message
@@ -139,10 +139,10 @@ class _Application:
         except HostError as e:
             lab, problem = None, str(e)
         if lab is not None and not problem:
-            from kafkalab.app.lab_session import LabSession
+            from kafkalab.ui.app.lab_session import LabSession
 
             return LabSession(self.app, Switcher(self.library, lab_entry(lab)), self.settings, lab)
-        from kafkalab.app.attached_session import AttachedSession
+        from kafkalab.ui.app.attached_session import AttachedSession
 
         if not is_mode_chosen:
             entry = replace(entry, is_read_only=True)

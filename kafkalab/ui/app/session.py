@@ -16,11 +16,11 @@ from typing import Final
 from PySide6.QtCore import QObject, QSettings, QTimer
 from PySide6.QtWidgets import QApplication
 
-from kafkalab.app.exercises import ExerciseHost
-from kafkalab.app.last_cluster import note_last_cluster
-from kafkalab.app.lessons import LessonHost
 from kafkalab.cluster.errors import HostError
 from kafkalab.lab.workload.status import WorkloadStatus
+from kafkalab.ui.app.exercises import ExerciseHost
+from kafkalab.ui.app.last_cluster import note_last_cluster
+from kafkalab.ui.app.lessons import LessonHost
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Qt
 
-from kafkalab.app.lessons import LessonHost
 from kafkalab.learn.lessons.errors import LessonError
+from kafkalab.ui.app.lessons import LessonHost
 from kafkalab.ui.language import current_language, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.services.lessons import lessons_of
 
 if TYPE_CHECKING:
-    from kafkalab.app.open_exercise import OpenExercise
+    from kafkalab.ui.app.open_exercise import OpenExercise
 
 
 class ExerciseHost(QObject):
@@ -30,8 +30,8 @@ class ExerciseHost(QObject):
 
     def open(self, directory: Path) -> None:
         """Show an exercise, and leave any lesson. This neither runs nor writes anything."""
-        from kafkalab.app.open_exercise import OpenExercise
         from kafkalab.learn.exercises.exercise import read_exercise
+        from kafkalab.ui.app.open_exercise import OpenExercise
 
         try:
             exercise = read_exercise(directory, current_language())

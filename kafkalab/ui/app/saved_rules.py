@@ -4,9 +4,9 @@ from typing import Any
 
 from PySide6.QtCore import QObject
 
-from kafkalab.app.own_session import DesktopApp
 from kafkalab.engine.faults.rule_checks import InvalidRule, checked
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.ui.app.own_session import DesktopApp
 from kafkalab.ui.bridge.command_gateway import CommandResult
 
 
