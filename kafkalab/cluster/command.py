@@ -1,8 +1,8 @@
 """Defines cluster commands. The Python API, the text commands and the UI actions are all derived from these definitions.
 
-A command is a method of :class:`~kafkalab.cluster.commands.cluster.ClusterCommands` decorated with :func:`command`. The signature determines
-the text command's syntax and the dialog's fields; the decorator supplies the UI strings. A :class:`Call` is a command with its arguments.
-It can be rendered as text or Python code, and sent to the cluster process.
+A command is a method of :class:`~kafkalab.cluster.commands.cluster.ClusterCommands` decorated with :func:`command`. The signature
+determines the text command's syntax and the dialog's fields; the decorator supplies the UI strings. A :class:`Call` is a command with its
+arguments. It can be rendered as text or Python code, and sent to the cluster process.
 """
 
 import inspect

@@ -1,7 +1,7 @@
 """Defines cluster queries. These definitions are used to generate the JSON schemas and the methods of the cluster proxy classes.
 
-A query is a method of :class:`~kafkalab.cluster.interface.ClusterInterface` decorated with :func:`query`. A query observes the cluster, whereas
-a command (:mod:`kafkalab.cluster.command`) changes it. Queries have no menu entry or text command, and do not appear in recordings.
+A query is a method of :class:`~kafkalab.cluster.interface.ClusterInterface` decorated with :func:`query`. A query observes the cluster,
+whereas a command (:mod:`kafkalab.cluster.command`) changes it. Queries have no menu entry or text command, and do not appear in recordings.
 """
 
 from collections.abc import Callable, Mapping

@@ -28,8 +28,8 @@ class Lab(LocalCluster):
     ...     lab.kill(lab.describe().leader("orders", 0))
     ...     lab.wait_for_leader("orders", 0)
 
-    Commands are inherited from :class:`~kafkalab.cluster.commands.cluster.ClusterCommands`. They block until done and may be called from any
-    thread. A failed command raises :class:`HostError` with the reason.
+    Commands are inherited from :class:`~kafkalab.cluster.commands.cluster.ClusterCommands`. They block until done and may be called from
+    any thread. A failed command raises :class:`HostError` with the reason.
 
     :param data_dir: where nodes keep their files; None uses a temporary directory that is deleted on close.
     :param isolation: ``thread`` runs all nodes in this process, ``process`` runs each in a separate process.

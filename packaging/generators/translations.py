@@ -35,7 +35,7 @@ FATAL_CALLS = frozenset({"_fail", "_fail_soon", "_on_fatal", "_on_failed", "hand
 """Name suffixes of the functions that report a node crash. Their only argument is the cause of the crash."""
 _LEAVES = (ast.Name, ast.Constant, ast.expr_context, ast.alias)
 """Leaf node types, which make up most of a syntax tree. They contain no other expressions, so searches skip them."""
-ENGLISH_ONLY = ("kafkalab/cli/", "kafkalab/cli/tools/", "kafkalab/testing/", "kafkalab/simulator/")
+ENGLISH_ONLY = ("kafkalab/cli/", "kafkalab/testing/", "kafkalab/simulator/")
 """The source directories whose strings are never shown in the app."""
 SCENARIOS = "kafkalab/simulator/scenarios/"
 """An exception to ``ENGLISH_ONLY``: the simulator's scenarios are translated, because the History page shows their strings."""

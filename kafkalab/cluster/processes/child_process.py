@@ -1,8 +1,8 @@
 """The parent side of RPC to a child process.
 
 Messages are exchanged over the child's stdin and stdout (see :mod:`kafkalab.cluster.processes.frames`). The child writes its log to this
-process's stderr. The child's end of the connection is implemented in :mod:`kafkalab.cluster.processes.parent_link`. If this process dies, the
-child reads EOF and exits.
+process's stderr. The child's end of the connection is implemented in :mod:`kafkalab.cluster.processes.parent_link`. If this process dies,
+the child reads EOF and exits.
 """
 
 import itertools

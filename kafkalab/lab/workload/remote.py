@@ -19,8 +19,8 @@ READABLE_RATE_PER_S: Final = 2.0
 
 
 class RemoteWorkload:
-    """A proxy with the same interface as :class:`kafkalab.lab.workload.traffic.Workload`. Commands wait for a response, but reading the status
-    does not block.
+    """A proxy with the same interface as :class:`kafkalab.lab.workload.traffic.Workload`. Commands wait for a response, but reading the
+    status does not block.
 
     :param host: returns the current cluster process. If that process crashes and is replaced, the demo traffic generator is recreated in
         the new process with the same rate.

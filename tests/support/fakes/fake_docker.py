@@ -81,7 +81,7 @@ def _main(directory: Path, words: list[str]) -> int | str:
     if words == ["version"]:
         return 0 if answers["is_running"] else "Cannot connect to the Docker daemon"
     if words[:2] == ["image", "inspect"]:
-        sys.stdout.write(json.dumps([{"Config": {"Labels": {"kafkalab.cli.tools": answers["tools_image"]}}}]))
+        sys.stdout.write(json.dumps([{"Config": {"Labels": {"kafkalab.tools": answers["tools_image"]}}}]))
         return 0 if answers["tools_image"] else "Error response from daemon: No such image"
     if words[0] == "build":
         return 0 if answers["can_build"] else "ERROR: failed to solve"

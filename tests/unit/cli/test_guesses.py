@@ -129,8 +129,8 @@ def test_advice_repeats_no_password():
 @pytest.mark.parametrize("line", ["--port 9093", "--name serve --port 9093"])
 def test_options_without_a_command_open_the_app(line, monkeypatch):
     open_app = Mock(return_value=0)
-    monkeypatch.setattr("kafkalab.cli.open_app", open_app)
-    monkeypatch.setattr("kafkalab.cli.set_up_log", Mock())
+    monkeypatch.setattr("kafkalab.cli.main.open_app", open_app)
+    monkeypatch.setattr("kafkalab.cli.main.set_up_log", Mock())
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", Mock())
     monkeypatch.setattr("kafkalab.common.processes.login_shell.note_app_start", Mock())
     assert run(line).exit_code == 0

@@ -125,7 +125,10 @@ def terminal(tmp_path):
     (tmp_path / "temporary").mkdir()
     path = lesson_file(tmp_path, EXAMPLE.replace("prepare: remember", "prepare: start-consumer reader orders\nprepare: remember"))
     # Keep lesson progress out of the user's real directory on every platform.
-    script = "import sys, pathlib; from kafkalab.learn.lessons import progress as p; f = pathlib.Path(sys.argv.pop()); p.default_path = lambda: f"
+    script = (
+        "import sys, pathlib; from kafkalab.learn.lessons import progress as p; "
+        "f = pathlib.Path(sys.argv.pop()); p.default_path = lambda: f"
+    )
     with subprocess.Popen(
         [sys.executable, "-c", f"{script}; from kafkalab.__main__ import main; main()", "lesson", path, tmp_path / "progress.json"],
         stdin=subprocess.PIPE,

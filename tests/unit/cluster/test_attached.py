@@ -101,6 +101,6 @@ def test_a_wrong_advertised_address_is_named() -> None:
 )
 def test_the_command_line_explains_what_does_not_fit(words: str, reason: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
-    monkeypatch.setattr("kafkalab.cli.set_up_log", lambda _: None)
+    monkeypatch.setattr("kafkalab.cli.main.set_up_log", lambda _: None)
     result = CliRunner().invoke(commands, ["app", *words.split()])
     assert result.exit_code == 2 and reason in result.output

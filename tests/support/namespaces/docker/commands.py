@@ -87,7 +87,7 @@ class Call(socketserver.StreamRequestHandler):
                 self._print(json.dumps([{"Subnet": "172.17.0.0/16", "Gateway": ENGINE_HOST}]))
             case ["image", "inspect", _]:
                 # Every image is this machine's Python.
-                self._print(json.dumps([{"Config": {"Labels": {"kafkalab.cli.tools": source_digest()}}}]))
+                self._print(json.dumps([{"Config": {"Labels": {"kafkalab.tools": source_digest()}}}]))
             case ["container", *rest]:
                 return self._docker(rest)
             case ["inspect", *names]:

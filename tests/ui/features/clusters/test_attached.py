@@ -132,8 +132,8 @@ def test_the_command_line_attaches_read_only_unless_it_allows_changes(
 
     asked = []
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
-    monkeypatch.setattr("kafkalab.cli.set_up_log", lambda _: None)
-    monkeypatch.setattr("kafkalab.cli.open_app", lambda _, attachment, **__: asked.append(attachment) or 0)
+    monkeypatch.setattr("kafkalab.cli.main.set_up_log", lambda _: None)
+    monkeypatch.setattr("kafkalab.cli.main.open_app", lambda _, attachment, **__: asked.append(attachment) or 0)
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
         CliRunner().invoke(commands, ["app", "--attach", f"127.0.0.1:{unused.getsockname()[1]}", *options])

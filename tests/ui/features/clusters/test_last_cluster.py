@@ -111,7 +111,7 @@ def test_any_cluster_option_wins_over_the_last_cluster(
 ) -> None:
     asked = {}
     monkeypatch.setattr("platformdirs.user_data_dir", lambda *_, **__: str(tmp_path))
-    monkeypatch.setattr("kafkalab.cli.set_up_log", lambda _: None)
+    monkeypatch.setattr("kafkalab.cli.main.set_up_log", lambda _: None)
     monkeypatch.setattr("kafkalab.cli.app_start.long_lived_imports", nullcontext)
     monkeypatch.setattr("kafkalab.cli.log_file.redirect_lost_stderr", lambda _: None)
     monkeypatch.setattr("kafkalab.lab.remote_host.start_host_process", lambda: None)
