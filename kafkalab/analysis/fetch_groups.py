@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from typing import Final
 
-from kafkalab.engine.telemetry.ledger import FetchMatch
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 NO_GROUP: Final = ""
 """Stands for a consumer without a group."""

@@ -6,7 +6,8 @@ from kafkalab.client.placement import Plan, Spread
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, PartitionKey, PartitionLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import BrokerKey, PartitionKey, PartitionLevel
 from kafkalab.engine.telemetry.view import LevelView
 
 Levels = Mapping[LevelKey, Level]

@@ -5,7 +5,8 @@ from collections.abc import Mapping, Sequence
 from kafkalab.cluster.snapshot import ClusterSnapshot, NodeFacts, active_controller
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, PartitionKey, TopicKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import BrokerKey, PartitionKey, TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.engine.telemetry.zookeeper import EnsembleKey
 

@@ -21,7 +21,8 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import QuorumKey
 from kafkalab.engine.telemetry.migration import (
     ClusterModes,
     DriverState,

@@ -14,8 +14,8 @@ from kafkalab.cluster.processes.child_process import ChildEnded
 from kafkalab.common.texts import translatable
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.keys import Lifetime
-from kafkalab.engine.telemetry.levels import ClockKey, key_classes
+from kafkalab.engine.telemetry.keys import Lifetime, spec_of
+from kafkalab.engine.telemetry.levels import ClockKey
 
 RESET_TIMEOUT_S: Final = 10.0
 POLL_S: Final = 0.001
@@ -69,8 +69,7 @@ class ClusterReset:
             raise HostError(_NOT_SETTLED)
         # Clear the group telemetry. A coordinator that resigns leaves it in place for the next coordinator to update. After a reset, the
         # groups no longer exist, so their telemetry would stay stale forever.
-        coordinator_keys = key_classes(Lifetime.COORDINATOR)
-        self._hub.forget(key for key in self._hub.levels() if type(key) in coordinator_keys)
+        self._hub.forget(key for key in self._hub.levels() if spec_of(type(key)).lifetime is Lifetime.COORDINATOR)
         cluster.clear_applications()
         cluster.clear_findings()
         cluster.clear_ledger()

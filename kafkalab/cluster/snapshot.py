@@ -7,15 +7,13 @@ from typing import Any
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.values import ByFields
-from kafkalab.engine.telemetry.keys import Lifetime
+from kafkalab.engine.telemetry.keys import Level, LevelKey, Lifetime, spec_of
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
     ConnectionKey,
     GroupKey,
     GroupOffsetKey,
-    Level,
-    LevelKey,
     LinksKey,
     LinkState,
     PartitionKey,
@@ -23,7 +21,6 @@ from kafkalab.engine.telemetry.levels import (
     QuorumKey,
     ReplicaKey,
     TopicKey,
-    key_classes,
 )
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey
@@ -340,12 +337,10 @@ def _groups(view: LevelView) -> dict[str, GroupSnapshot]:
 
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """Return the telemetry keys to remove when the given node exits."""
-    classes = key_classes(Lifetime.NODE)
-    node_keys: list[Any] = [key for key in keys if type(key) in classes]
+    node_keys: list[Any] = [key for key in keys if spec_of(type(key)).lifetime is Lifetime.NODE]
     return [key for key in node_keys if key.node_id == node_id]
 
 
 def keys_of_host(keys: Iterable[LevelKey]) -> list[LevelKey]:
     """Return the keys of the gauges to remove when the cluster host process dies and takes all nodes down with it."""
-    classes = key_classes(Lifetime.NODE, Lifetime.HOST)
-    return [key for key in keys if type(key) in classes]
+    return [key for key in keys if spec_of(type(key)).lifetime in (Lifetime.NODE, Lifetime.HOST)]

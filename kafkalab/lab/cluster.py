@@ -22,7 +22,7 @@ from kafkalab.common.endpoints import ListenerReach
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import edited, translatable
 from kafkalab.engine.telemetry.applications import LedgerUpdate
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.lab.control.service import ControlService
 from kafkalab.lab.control.startup import start_serving

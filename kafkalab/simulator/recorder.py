@@ -11,7 +11,8 @@ from kafkalab.cluster.nodes.link_faults import links_level
 from kafkalab.cluster.snapshot import keys_of_node
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, Level, LevelKey, LinksKey, RulesKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, LinksKey, RulesKey
 from kafkalab.engine.telemetry.rules import RulesLevel
 from kafkalab.simulator.checks.ledger import keep_ledger
 from kafkalab.simulator.world.machine import WALL_START_MS

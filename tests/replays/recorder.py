@@ -22,7 +22,8 @@ from kafkalab.engine.telemetry import runs
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.ring import RingUpdate
 from tests.conformance.status import bugs
 from tests.conformance.status.run import FEEDER, PARTITIONS, Run, Track, Truth

@@ -15,8 +15,8 @@ from kafkalab.analysis.applications.state import (
     entry,
 )
 from kafkalab.engine.telemetry.identity import is_unresolved, recorded_name
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.levels import ConnectionLevel
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 APPLICATIONS_MAX: Final = 200
 """How many applications are kept after they have ended."""

@@ -26,8 +26,8 @@ from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSampled
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_main_consumer
 from kafkalab.engine.telemetry.identity import is_unresolved, part_name
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
+from kafkalab.engine.telemetry.ring import FetchMatch
 from kafkalab.engine.telemetry.runs import OutputLine
 
 _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zstandard"}

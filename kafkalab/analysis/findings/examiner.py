@@ -19,7 +19,7 @@ from kafkalab.analysis.ranking import ranked_findings
 from kafkalab.engine.telemetry.applications import ApplicationSummary, LedgerUpdate
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelChanges

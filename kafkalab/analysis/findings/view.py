@@ -26,6 +26,7 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.identity import fallback_name
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX, GivenError
 from kafkalab.engine.telemetry.runs import OutputPrinted
@@ -55,7 +56,7 @@ class ClusterMirror:
         self.now_ms = 0.0
         """The steady time of the current analysis round. All other times are steady too, except for the timestamps of records."""
         self.time = SteadyTime()
-        self.levels: dict[lv.LevelKey, lv.Level] = {}
+        self.levels: dict[LevelKey, Level] = {}
         self.view = LevelView(self.levels)
         self.topics: dict[str, lv.TopicLevel] = {}
         self.groups: dict[str, lv.GroupLevel] = {}
@@ -178,7 +179,7 @@ class ClusterMirror:
 
     # --- fed by the examiner ---------------------------------------------------------------------
 
-    def take_levels(self, levels: Mapping[lv.LevelKey, lv.Level | None]) -> None:
+    def take_levels(self, levels: Mapping[LevelKey, Level | None]) -> None:
         for key, level in levels.items():
             _store(self.levels, key, level)
         changes = LevelChanges(levels)

@@ -17,16 +17,9 @@ from kafkalab.analysis.ledger.statement import TopicLedger
 from kafkalab.analysis.ledger.totals import TopicTotals, Writer
 from kafkalab.analysis.ledger.writes import PartitionWrites
 from kafkalab.engine.telemetry.applications import FinalTotals
-from kafkalab.engine.telemetry.ledger import (
-    FetchMatch,
-    LedgerEntriesKey,
-    LedgerEntriesLevel,
-    LedgerEntry,
-    LedgerKey,
-    LedgerLevel,
-    RecordsLost,
-)
+from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerEntry, LedgerKey, LedgerLevel, RecordsLost
 from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LogPlace, NodeReport, Rejection, WrittenRuns
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 SPANS_MAX: Final = 400_000
 """The maximum number of offset ranges to store across all producers and partitions. Each range takes 32 bytes."""

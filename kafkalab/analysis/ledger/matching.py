@@ -18,8 +18,8 @@ from typing import Final
 
 from kafkalab.analysis.ledger.lineage import Lineage
 from kafkalab.analysis.ledger.progress import GroupProgress
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 CONNECTIONS_MAX: Final = 256
 """The maximum number of offset lookups and connections tracked per partition. The oldest entries are evicted."""

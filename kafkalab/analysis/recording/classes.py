@@ -7,15 +7,42 @@ from typing import Any, Final
 from msgspec import NODEFAULT, inspect
 
 from kafkalab.analysis.wording import WORDINGS
-from kafkalab.engine.telemetry.levels import KEY_SPECS
+from kafkalab.engine.telemetry import levels
+from kafkalab.engine.telemetry.applications import ApplicationKey
+from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
+from kafkalab.engine.telemetry.exited_members import MemberRemovalKey
+from kafkalab.engine.telemetry.findings import FindingsKey
+from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
+from kafkalab.engine.telemetry.java import JavaProgramKey
+from kafkalab.engine.telemetry.keys import LevelKey
+from kafkalab.engine.telemetry.ledger import FetchMatchesKey, LedgerEntriesKey, LedgerKey
+from kafkalab.engine.telemetry.runs import RunKey
+from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
+from kafkalab.engine.telemetry.stepping import SteppingKey
 
 Layouts = Mapping[str, Sequence[str]]
 """The ordered field names of each class."""
 
 EVENTS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in WORDINGS}
 """The event classes, keyed by name. They are taken from ``WORDINGS``, which has an entry for every event class."""
-KEYS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in KEY_SPECS}
-LEVELS_BY_KEY: Final[Mapping[str, Any]] = {kind.__name__: spec.value_type for kind, spec in KEY_SPECS.items()}
+KEY_CLASSES: Final[tuple[type[LevelKey], ...]] = (
+    *levels.KEY_CLASSES,
+    GroupStatusKey,
+    FindingsKey,
+    ApplicationKey,
+    LedgerKey,
+    LedgerEntriesKey,
+    FetchMatchesKey,
+    JavaProgramKey,
+    RunKey,
+    SchemaRegistryKey,
+    MemberRemovalKey,
+    BreakpointWaitKey,
+    ClientProcessKey,
+    SteppingKey,
+)
+KEYS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in KEY_CLASSES}
+LEVELS_BY_KEY: Final[Mapping[str, Any]] = {kind.__name__: kind.spec().value_type for kind in KEY_CLASSES}
 
 
 @cache

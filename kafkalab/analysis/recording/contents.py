@@ -21,8 +21,9 @@ from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, read_he
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey, HeldKey, Level, LevelKey
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import HeldKey
 from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.ring import IDLE_KIND, RowChunk
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, RuleHit

@@ -17,7 +17,7 @@ from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, Lay
 from kafkalab.analysis.stored_texts import rebuilt_text
 from kafkalab.common.texts import Translatable
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 
 _log = logging.getLogger(__name__)
 

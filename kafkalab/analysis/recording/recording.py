@@ -18,7 +18,7 @@ from kafkalab.analysis.recording.classes import Layouts
 from kafkalab.analysis.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
 from kafkalab.analysis.recording.state import FoldedState
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ring import Cursor, RequestRing, RingUpdate
 
 MINUTES: Final = 30

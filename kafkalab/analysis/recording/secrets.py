@@ -7,8 +7,9 @@ from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.engine.telemetry.findings import FindingsKey
 from kafkalab.engine.telemetry.java import JavaProgramKey, JavaStateChanged
-from kafkalab.engine.telemetry.levels import FindingsKey, Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.runs import OutputPrinted, RunKey
 

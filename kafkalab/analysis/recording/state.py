@@ -5,7 +5,7 @@ from typing import Final, cast
 
 from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeRemoved, NodeSighted
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.zookeeper import EnsembleLeaderElected

@@ -7,8 +7,7 @@ from typing import Final
 from kafkalab.analysis.fetch_groups import GroupUse, groups_of_fetch
 from kafkalab.analysis.requests.row import Row, Sender
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
-from kafkalab.engine.telemetry.ledger import FetchMatch
-from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, ConnectionMatch
+from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, ConnectionMatch, FetchMatch
 
 GROUP_APIS: Final = frozenset(
     {ApiKey.JOIN_GROUP, ApiKey.LEAVE_GROUP, *apis_with(ApiRole.HEARTBEAT, ApiRole.COMMIT)} - {ApiKey.SHARE_GROUP_HEARTBEAT}

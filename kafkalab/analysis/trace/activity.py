@@ -14,8 +14,9 @@ from kafkalab.analysis.trace.wording import SKIPPED_BY_RESET
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.drops import DROPPED_RECORDS
 from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, FindingsKey, GroupKey, GroupOffsetKey, Level, LevelKey, TopicKey
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, GroupKey, GroupOffsetKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.view import LevelView

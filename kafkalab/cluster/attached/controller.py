@@ -9,7 +9,8 @@ from kafkalab.cluster.attached.readings import CONTROLLER, Reading, Subjects
 from kafkalab.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey, QuorumLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import QuorumKey, QuorumLevel
 from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey, ZkBrokerLevel
 
 SILENT_AFTER_MS: Final = 5_000

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 
 
 class GaugeChanges(NamedTuple):

@@ -25,7 +25,7 @@ from kafkalab.common.endpoints import Address, address_text
 from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.voice import Voice
 
 LOOK_S: Final = 0.1

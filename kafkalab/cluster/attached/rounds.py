@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 
 
 class Round(NamedTuple):

@@ -8,7 +8,8 @@ from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.common.endpoints import address_text
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted, Presence
 from kafkalab.engine.telemetry.view import LevelView
 

@@ -20,7 +20,8 @@ from kafkalab.cluster.attached.workers import Outcome
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import PartitionKey, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 
 PORTION: Final = 6_000

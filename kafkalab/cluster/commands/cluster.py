@@ -47,7 +47,8 @@ from kafkalab.cluster.snapshot import ClusterSnapshot, TopicSnapshot
 from kafkalab.common.texts import translatable
 from kafkalab.common.words import split_words
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, TopicKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import PartitionKey, TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from kafkalab.engine.faults.classics import CLASSICS, classic_named, classic_rul
 from kafkalab.engine.faults.rule_book import Release
 from kafkalab.engine.faults.rule_checks import DROPS, InvalidRule, checked, checked_error
 from kafkalab.engine.protocol.names import api_named
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import HeldRequest, Rule, RuleState
 

@@ -82,7 +82,8 @@ from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.events import BrokersAbsent, Event
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey, TopicKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import TopicKey
 from kafkalab.engine.telemetry.runs import OutputPrinted, Run
 from kafkalab.engine.telemetry.voice import Voice
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.cluster.nodes.node_supervisor import seconds_left
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 
 LEVELS_WAIT_S: Final = 1.0
 

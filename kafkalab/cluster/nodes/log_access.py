@@ -19,7 +19,8 @@ from kafkalab.engine.record.batch import HEADER_BYTES, read_header
 from kafkalab.engine.replica.upkeep import ReplicaUpkeep, UpkeepRefused
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey
 from kafkalab.engine.telemetry.view import LevelView
 
 WaitForLevels = Callable[[Callable[[Mapping[LevelKey, Level]], bool], float, str], bool]

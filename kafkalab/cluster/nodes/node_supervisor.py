@@ -35,8 +35,9 @@ from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
-from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey
+from kafkalab.engine.telemetry.levels import BrokerKey
 from kafkalab.engine.telemetry.ring import CapturedBatch, ClosingCause
 
 _log = logging.getLogger(__name__)

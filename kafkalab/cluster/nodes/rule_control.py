@@ -14,7 +14,8 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.faults.rule_book import RuleBook, RuleVerdict
 from kafkalab.engine.faults.rule_checks import InvalidRule, check_number
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import HeldKey, Level, LevelKey, RulesKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import HeldKey, RulesKey
 from kafkalab.engine.telemetry.rules import Change, HeldRequest, Rule, RuleChanged, RulesLevel, RuleState
 from kafkalab.engine.telemetry.view import LevelView
 

@@ -13,7 +13,7 @@ from kafkalab.cluster.queries.applications import status_sentence
 from kafkalab.cluster.query import query
 from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rules import RuleState
 
 if TYPE_CHECKING:

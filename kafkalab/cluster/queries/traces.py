@@ -12,8 +12,8 @@ from kafkalab.cluster.queries.applications import ApplicationQueries
 from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import joined, translatable
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ledger import LedgerEntry
-from kafkalab.engine.telemetry.levels import Level, LevelKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.record.batch import Record

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, LedgerUpdate
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ledger import GroupCounts, LedgerKey
-from kafkalab.engine.telemetry.levels import FindingsKey, Level, LevelKey
 from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.engine.telemetry.running_clock import wall_offset_ms
 from kafkalab.engine.telemetry.runs import RunKey

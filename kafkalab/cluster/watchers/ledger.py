@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.ledger import FetchMatch, FetchMatchesKey, FetchMatchesLevel, LedgerEntry, LedgerKey, LedgerLevel
+from kafkalab.engine.telemetry.ledger import FetchMatchesKey, FetchMatchesLevel, LedgerEntry, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, NodeReport
 from kafkalab.engine.telemetry.levels import TopicKey
-from kafkalab.engine.telemetry.ring import ConnectionMatch
+from kafkalab.engine.telemetry.ring import ConnectionMatch, FetchMatch
 
 if TYPE_CHECKING:
     from kafkalab.analysis.ledger.ledger import Ledger

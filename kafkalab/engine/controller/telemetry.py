@@ -39,12 +39,12 @@ from kafkalab.engine.telemetry.events import (
     TopicDeleted,
 )
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.keys import LevelKey
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
     BrokerSessionKey,
     BrokerSessionLevel,
-    LevelKey,
     PartitionKey,
     PartitionLevel,
     TopicKey,

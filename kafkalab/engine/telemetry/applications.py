@@ -14,8 +14,9 @@ from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSample
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import KnownBy, part_name
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
-from kafkalab.engine.telemetry.ledger import FetchMatch, LedgerLevel
+from kafkalab.engine.telemetry.ledger import LedgerLevel
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, NodeReport
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 Milestone = Literal["connected", "authenticated", "joined", "assigned", "fetched", "committed", "sent", "acknowledged", "rejected"]
 """A milestone in a client's life cycle.

@@ -4,10 +4,10 @@ Such updates can arrive if a node was replaced while it was paused or slow.
 """
 
 from collections import OrderedDict
+from functools import cache
 from typing import Any, Final
 
-from kafkalab.engine.telemetry.keys import Lifetime
-from kafkalab.engine.telemetry.levels import KEY_SPECS, Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey, Lifetime, spec_of
 
 TOMBSTONES_MAX: Final = 10_000
 _TERM_FIELDS: Final = {
@@ -15,7 +15,12 @@ _TERM_FIELDS: Final = {
     Lifetime.CONTROLLER: "controller_since_ms",
     Lifetime.ZOOKEEPER_LEADER: "epoch",
 }
-FENCED_KEYS: Final = {key_class: spec.lifetime for key_class, spec in KEY_SPECS.items() if spec.lifetime in _TERM_FIELDS}
+
+
+@cache
+def is_fenced(key_class: type[LevelKey]) -> bool:
+    """Whether a gauge is reported by a role that can pass to another node."""
+    return spec_of(key_class).lifetime in _TERM_FIELDS
 
 
 class GaugeFence:
@@ -30,8 +35,8 @@ class GaugeFence:
         self._tombstones: OrderedDict[LevelKey, float] = OrderedDict()
 
     def accepts(self, key: LevelKey, value: Level | None, current: Level | None, node_id: int | None) -> bool:
-        """Return whether ``value`` may replace the ``current`` telemetry value. The key's class must be in ``FENCED_KEYS``."""
-        lifetime = FENCED_KEYS[type(key)]
+        """Return whether ``value`` may replace the ``current`` telemetry value. The key's class must be fenced."""
+        lifetime = spec_of(type(key)).lifetime
         if lifetime is Lifetime.COORDINATOR:
             # Always allow a coordinator to remove a telemetry value. The removal cannot be checked for staleness, because the broker has a
             # separate epoch for each partition that it coordinates and we cannot tell which epoch applies.

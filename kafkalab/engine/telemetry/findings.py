@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 from kafkalab.common.texts import one_line
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange
 from kafkalab.engine.telemetry.identity import recorded_name
+from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
 Severity = Literal["warning", "hint"]
 RequestId = tuple[int, float, int, int]
@@ -143,3 +144,11 @@ class FindingsLevel:
     """All findings (detected client problems), most urgent first. Published only if there is at least one."""
 
     findings: tuple[Finding, ...]
+
+
+class FindingsKey(NamedTuple):
+    kind: str = "findings"
+
+    @staticmethod
+    def spec() -> KeySpec[FindingsLevel]:
+        return KeySpec(FindingsLevel, Lifetime.HOST)

@@ -11,14 +11,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.fencing import FENCED_KEYS, GaugeFence
+from kafkalab.engine.telemetry.fencing import GaugeFence, is_fenced
+from kafkalab.engine.telemetry.keys import Level, LevelKey, spec_of
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
-from kafkalab.engine.telemetry.levels import KEY_SPECS, Level, LevelKey, PartitionKey, ReplicaKey, TopicKey
+from kafkalab.engine.telemetry.levels import PartitionKey, ReplicaKey, TopicKey
 from kafkalab.engine.telemetry.ring import CapturedBatch, RequestRing
 from kafkalab.engine.telemetry.view import LevelView
 
 EVENTS_KEPT_MAX: Final = 65_536
-_COUNTER_KEYS: Final = frozenset(key_class for key_class, spec in KEY_SPECS.items() if spec.is_counter)
 _TOPIC_KEYS: Final = (TopicKey, PartitionKey, ReplicaKey)
 
 
@@ -179,7 +179,7 @@ class TelemetryHub:
                 is_unchanged = key not in self._levels
                 self._sent_since_event.discard(key)
             else:
-                is_unchanged = key in self._sent_since_event and type(key) not in _COUNTER_KEYS and value == self._levels.get(key)
+                is_unchanged = key in self._sent_since_event and not spec_of(type(key)).is_counter and value == self._levels.get(key)
                 self._sent_since_event.add(key)
             self._store(key, value, node_id)
             if is_unchanged:
@@ -195,7 +195,7 @@ class TelemetryHub:
         If the update is rejected as stale, the current value is sent to readers again. This corrects any state that they have derived from
         the former leader's events.
         """
-        if type(key) in FENCED_KEYS and not self._fence.accepts(key, value, self._levels.get(key), node_id):
+        if is_fenced(type(key)) and not self._fence.accepts(key, value, self._levels.get(key), node_id):
             return
         if value is None:
             if self._levels.pop(key, None) is not None and isinstance(key, _TOPIC_KEYS):
@@ -217,7 +217,7 @@ class TelemetryHub:
             if events:
                 self._sent_since_event.clear()
             are_counters = not events and all(
-                type(key) in _COUNTER_KEYS and value is not None and key in self._levels for key, value in levels.items()
+                spec_of(type(key)).is_counter and value is not None and key in self._levels for key, value in levels.items()
             )
             # Apply removals last. The other updates provide the node's current leadership term, which is needed to tell whether a removal
             # is stale.

@@ -1,9 +1,11 @@
 """Types that let each telemetry key declare the type and lifetime of its value.
 
 Keys are named tuples, which cannot have base classes or class attributes, so each key class defines a static ``spec()`` method instead.
+The hub learns all that it needs from that method, so any package can declare a gauge.
 """
 
 from enum import Enum, auto
+from functools import cache
 from typing import Any, NamedTuple, Protocol
 
 
@@ -33,6 +35,25 @@ class KeySpec[V](NamedTuple):
     value_type: type[V]
     lifetime: Lifetime
     is_counter: bool = False  # True if the value changes on every heartbeat; readers do not need to be woken up for such changes
+
+
+class LevelKey(Protocol):
+    """The key of any gauge."""
+
+    @staticmethod
+    def spec() -> KeySpec[Any]: ...
+
+    def __hash__(self) -> int: ...
+
+
+type Level = object
+"""The value of any gauge. Its key's ``spec()`` says which class it has."""
+
+
+@cache
+def spec_of(key_class: type[LevelKey]) -> KeySpec[Any]:
+    """Return what a key class declares. The hub asks for every update, so the result is cached."""
+    return key_class.spec()
 
 
 class TypedKey[V](Protocol):

@@ -7,6 +7,7 @@ from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.identity import recorded_name
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 LedgerKind = Literal["lost", "duplicated", "reordered", "in_doubt", "fetched_again", "skipped"]
 PRODUCER_KINDS: Final[tuple[LedgerKind, ...]] = ("lost", "duplicated", "reordered", "in_doubt")
@@ -131,16 +132,6 @@ class GroupCounts(NamedTuple):
     fetched_again: int = 0
     skipped: int = 0
     limits: tuple[LedgerLimit, ...] = ()
-
-
-class FetchMatch(NamedTuple):
-    """What the offsets that a connection fetches from one partition of ``topic`` reveal about its consumer group."""
-
-    topic: str
-    groups: tuple[str, ...] = ()
-    """The group whose offsets match. If there are several, the connection belongs to one of them."""
-    taken: tuple[str, ...] = ()
-    """The groups that the connection does not belong to, because its client reads the partition for them on other connections."""
 
 
 class GroupFetches(NamedTuple):

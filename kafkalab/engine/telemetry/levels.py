@@ -4,39 +4,21 @@ A gauge is published when it changes, at most once every :data:`LEVEL_INTERVAL_M
 counters never decrease while a node is running, and readers compute rates from them.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final, Literal, NamedTuple, get_args
+from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel, ClientProcessKey, ClientProcessLevel
 from kafkalab.engine.telemetry.client_reports import ClientReport
-from kafkalab.engine.telemetry.exited_members import MemberRemovalKey, MemberRemovalLevel
-from kafkalab.engine.telemetry.findings import FindingsLevel
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, GroupStatusKey
 from kafkalab.engine.telemetry.identity import FromApplication
-from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
-from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
-from kafkalab.engine.telemetry.ledger import (
-    FetchMatchesKey,
-    FetchMatchesLevel,
-    LedgerEntriesKey,
-    LedgerEntriesLevel,
-    LedgerKey,
-    LedgerLevel,
-)
-from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationDriverLevel, MigrationKey, MigrationLevel
-from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
+from kafkalab.engine.telemetry.keys import KeySpec, LevelKey, Lifetime
+from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationKey
+from kafkalab.engine.telemetry.outlines import OutlineKey
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
-from kafkalab.engine.telemetry.runs import Run, RunKey
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
-from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
-from kafkalab.engine.telemetry.stepping import SteppingKey, SteppingLevel
+from kafkalab.engine.telemetry.share import InFlightKey
 from kafkalab.engine.telemetry.storage import DeletedSegment, SentFetch
 from kafkalab.engine.telemetry.streams import StreamsFacts
 
@@ -247,14 +229,6 @@ class LinksKey(NamedTuple):
         return KeySpec(LinksLevel, Lifetime.HOST)
 
 
-class FindingsKey(NamedTuple):
-    kind: str = "findings"
-
-    @staticmethod
-    def spec() -> KeySpec[FindingsLevel]:
-        return KeySpec(FindingsLevel, Lifetime.HOST)
-
-
 class RulesKey(NamedTuple):
     kind: str = "rules"
 
@@ -299,54 +273,6 @@ class RefusalsKey(NamedTuple):
     @staticmethod
     def spec() -> KeySpec[RefusalsLevel]:
         return KeySpec(RefusalsLevel, Lifetime.CLUSTER)
-
-
-LevelKey = (
-    NodeKey
-    | QuorumKey
-    | PartitionKey
-    | TopicKey
-    | ReplicaKey
-    | SegmentsKey
-    | OlderSegmentsKey
-    | OutlineKey
-    | ConnectionKey
-    | ClosedConnectionKey
-    | GroupKey
-    | GroupOffsetKey
-    | GroupStatusKey
-    | InFlightKey
-    | TransactionKey
-    | BrokerKey
-    | BrokerSessionKey
-    | MemberSessionKey
-    | LogsKey
-    | LinksKey
-    | FindingsKey
-    | ApplicationKey
-    | RulesKey
-    | HeldKey
-    | ClockKey
-    | DiskFaultsKey
-    | RefusalsKey
-    | LedgerKey
-    | LedgerEntriesKey
-    | FetchMatchesKey
-    | JavaProgramKey
-    | RunKey
-    | SchemaRegistryKey
-    | MemberRemovalKey
-    | BreakpointWaitKey
-    | ClientProcessKey
-    | SteppingKey
-    | MigrationKey
-    | MigrationDriverKey
-    | zk.EnsembleKey
-    | zk.ZkClientsKey
-    | zk.ZkSessionsKey
-    | zk.ZnodeKey
-    | zk.ZkBrokerKey
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -728,56 +654,37 @@ class RefusalsLevel(ByFields):
     omitted: int  # the number of denials that were evicted from the list
 
 
-Level = (
-    NodeLevel
-    | QuorumLevel
-    | PartitionLevel
-    | TopicLevel
-    | ReplicaLevel
-    | SegmentsLevel
-    | OlderSegmentsLevel
-    | OutlineLevel
-    | ConnectionLevel
-    | ClosedConnectionLevel
-    | GroupLevel
-    | GroupOffsetLevel
-    | GroupStatus
-    | InFlightLevel
-    | TransactionLevel
-    | BrokerLevel
-    | BrokerSessionLevel
-    | MemberSessionLevel
-    | LogsLevel
-    | LinksLevel
-    | FindingsLevel
-    | ApplicationSummary
-    | RulesLevel
-    | HeldRequest
-    | ClockLevel
-    | DiskFaultsLevel
-    | RefusalsLevel
-    | LedgerLevel
-    | LedgerEntriesLevel
-    | FetchMatchesLevel
-    | JavaProgram
-    | Run
-    | SchemaRegistryLevel
-    | MemberRemovalLevel
-    | BreakpointWaitLevel
-    | ClientProcessLevel
-    | SteppingLevel
-    | MigrationLevel
-    | MigrationDriverLevel
-    | zk.EnsembleLevel
-    | zk.ZkClientsLevel
-    | zk.ZkSessionsLevel
-    | zk.ZnodeLevel
-    | zk.ZkBrokerLevel
+KEY_CLASSES: Final[tuple[type[LevelKey], ...]] = (
+    NodeKey,
+    QuorumKey,
+    PartitionKey,
+    TopicKey,
+    ReplicaKey,
+    SegmentsKey,
+    OlderSegmentsKey,
+    OutlineKey,
+    ConnectionKey,
+    ClosedConnectionKey,
+    GroupKey,
+    GroupOffsetKey,
+    InFlightKey,
+    TransactionKey,
+    BrokerKey,
+    BrokerSessionKey,
+    MemberSessionKey,
+    LogsKey,
+    LinksKey,
+    RulesKey,
+    HeldKey,
+    ClockKey,
+    DiskFaultsKey,
+    RefusalsKey,
+    MigrationKey,
+    MigrationDriverKey,
+    zk.EnsembleKey,
+    zk.ZkClientsKey,
+    zk.ZkSessionsKey,
+    zk.ZnodeKey,
+    zk.ZkBrokerKey,
 )
-
-KEY_SPECS: Final[Mapping[type[LevelKey], KeySpec[Level]]] = {key_class: key_class.spec() for key_class in get_args(LevelKey)}
-
-
-def key_classes(*lifetimes: Lifetime) -> frozenset[type[LevelKey]]:
-    """Return the :class:`LevelKey` classes whose :class:`Lifetime` is one of ``lifetimes``."""
-    return frozenset(key_class for key_class, spec in KEY_SPECS.items() if spec.lifetime in lifetimes)
+"""The key classes of the gauges that this package declares. The hub needs no list, but a recording can only contain listed classes."""

@@ -15,7 +15,6 @@ from enum import StrEnum
 from itertools import islice, takewhile
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.running_clock import running_ms
 
 CAPTURE_MB: Final = 32
@@ -114,6 +113,16 @@ class CapturedBatch(NamedTuple):
     unfinished: Mapping[int, Sequence[RowChunk]]
     topic_names: Mapping[uuid.UUID, str]
     dropped: int = 0
+
+
+class FetchMatch(NamedTuple):
+    """What the offsets that a connection fetches from one partition of ``topic`` reveal about its consumer group."""
+
+    topic: str
+    groups: tuple[str, ...] = ()
+    """The group whose offsets match. If there are several, the connection belongs to one of them."""
+    taken: tuple[str, ...] = ()
+    """The groups that the connection does not belong to, because its client reads the partition for them on other connections."""
 
 
 class ConnectionMatch(NamedTuple):

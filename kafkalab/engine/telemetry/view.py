@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from kafkalab.engine.telemetry.keys import KeyClass, TypedKey
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, ReplicaKey, ReplicaLevel
+from kafkalab.engine.telemetry.keys import KeyClass, Level, LevelKey, TypedKey
+from kafkalab.engine.telemetry.levels import PartitionKey, ReplicaKey, ReplicaLevel
 
 
 class LevelView:

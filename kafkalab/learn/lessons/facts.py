@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from kafkalab.analysis.requests.row import Row
     from kafkalab.cluster.snapshot import ClusterSnapshot
     from kafkalab.engine.telemetry.events import Event
-    from kafkalab.engine.telemetry.levels import Level, LevelKey
+    from kafkalab.engine.telemetry.keys import Level, LevelKey
     from kafkalab.lab.workload.programs.program import ProgramStatus
     from kafkalab.learn.lessons.stage import LessonStage
 

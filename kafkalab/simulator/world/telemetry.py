@@ -5,8 +5,8 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
-from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.ring import CapturedBatch
 from kafkalab.simulator.world.scheduler import Scheduler
 

@@ -19,7 +19,7 @@ from kafkalab.common.endpoints import ListenerReach
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.lab.remote_host import RemoteClusterHost
 from kafkalab.ui.app.places import with_folder
 from kafkalab.ui.model.core.attachment import Attachment

@@ -10,7 +10,8 @@ from typing import Final, Protocol
 from PySide6.QtCore import QObject, Qt, QTimer, Signal, SignalInstance
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS, Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import RESTING_INTERVAL_MS
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.rates import SAMPLE_INTERVAL_MS

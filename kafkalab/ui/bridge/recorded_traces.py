@@ -10,7 +10,7 @@ from kafkalab.analysis.trace.activity import with_activity, with_lost_records
 from kafkalab.analysis.trace.captured import CapturedTopic, losses_in, lost_batches
 from kafkalab.analysis.trace.resets import resets_in
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, Trace, TracedRecord
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.records.reading.query import RecordedPartition
 from kafkalab.records.tracing.coverage import is_covered

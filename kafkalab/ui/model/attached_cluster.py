@@ -12,6 +12,7 @@ from kafkalab.analysis.wording.contact import gap
 from kafkalab.analysis.wording.groups import group_in_state
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.engine.telemetry.voice import Words
 from kafkalab.ui.language import tr
@@ -55,7 +56,7 @@ class AttachedModel(ClusterModel):
         read_ms = self.contact.shown_read_ms if self.contact.shown_read_ms >= 0 else self.contact.at_ms
         return max(self.now_ms - read_ms, 0.0)
 
-    def apply(self, events: Iterable[ev.Event], levels: Mapping[lv.LevelKey, lv.Level | None], dropped: int, now_ms: float) -> ChangeSet:
+    def apply(self, events: Iterable[ev.Event], levels: Mapping[LevelKey, Level | None], dropped: int, now_ms: float) -> ChangeSet:
         self._rates.catch_up(key.topic for key in levels if isinstance(key, lv.ReplicaKey))
         is_first = self.contact is None
         change = super().apply(events, levels, dropped, now_ms)

@@ -21,8 +21,9 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
 from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.exited_members import MemberRemovalKey
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey
 from kafkalab.engine.telemetry.identity import application_labels, exact_name, summary_name
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted, ScenarioEnded
@@ -542,7 +543,7 @@ class ClusterModel:
         """Set how long timeline rows are kept."""
         self._timeline.span_ms = span_ms
 
-    def apply(self, events: Iterable[ev.Event], levels: Mapping[lv.LevelKey, lv.Level | None], dropped: int, now_ms: float) -> ChangeSet:
+    def apply(self, events: Iterable[ev.Event], levels: Mapping[LevelKey, Level | None], dropped: int, now_ms: float) -> ChangeSet:
         """Apply a batch of telemetry that was collected at wall-clock time ``now_ms``, and return the resulting changes."""
         if not self.now_ms:
             self._nodes.start_clock(now_ms)
@@ -611,7 +612,7 @@ class ClusterModel:
         if write is not None and not getattr(event, "topic", "").startswith(OWN_PREFIX):
             write(event)
 
-    def _apply_levels(self, levels: Mapping[lv.LevelKey, lv.Level | None], change: ChangeSet) -> None:
+    def _apply_levels(self, levels: Mapping[LevelKey, Level | None], change: ChangeSet) -> None:
         # State updates arrive in no particular order, so apply them in dependency order.
         kinds, now_ms = LevelChanges(levels), self.now_ms
         self._nodes.apply_levels(kinds, now_ms, change)
@@ -649,7 +650,7 @@ class ClusterModel:
         for _, removal in kinds.of(MemberRemovalKey):
             self.removes_exited_members = removal is not None and removal.is_on
             change.parts.add(Part.GROUPS)
-        for _, found in kinds.of(lv.FindingsKey):
+        for _, found in kinds.of(FindingsKey):
             self._reported_findings = () if found is None else found.findings
             change.parts.add(Part.FINDINGS)
 

@@ -1,7 +1,7 @@
 """Telemetry sinks: one records everything, and the other discards everything."""
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 
 
 class RecordingSink:

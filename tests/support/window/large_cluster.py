@@ -6,6 +6,7 @@ from typing import Final
 from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactMade, NodeSighted
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
@@ -42,7 +43,7 @@ ROLES: Final = ("api", "export", "indexer", "sink", "worker")
 BROKERS: Final = (1, 2, 3)
 PARTITIONS: Final = 4
 
-Frame = tuple[list[Event], dict[lv.LevelKey, lv.Level | None], int, float]
+Frame = tuple[list[Event], dict[LevelKey, Level | None], int, float]
 """The arguments of a model's ``apply``."""
 
 
@@ -69,7 +70,7 @@ class LargeCluster:
         return list(self._ends)
 
     def first_poll(self) -> Frame:
-        levels: dict[lv.LevelKey, lv.Level | None] = {}
+        levels: dict[LevelKey, Level | None] = {}
         for topic in self._ends:
             levels[lv.TopicKey(topic)] = lv.TopicLevel(
                 topic_id=topic, partitions=PARTITIONS, replication_factor=3, internal=False, min_insync_replicas=2, order=0
@@ -88,7 +89,7 @@ class LargeCluster:
     def write(self, records: Mapping[str, int], span_ms: float = 1_000) -> Frame:
         """Let time pass, and add records to each partition of some topics."""
         self.now_ms += span_ms
-        levels: dict[lv.LevelKey, lv.Level | None] = {}
+        levels: dict[LevelKey, Level | None] = {}
         for topic, count in records.items():
             self._ends[topic] += count
             levels |= self._logs(topic)
@@ -99,7 +100,7 @@ class LargeCluster:
         self.now_ms += 1_000
         return self._poll([], {key: level for topic in topics for key, level in self._partitions(topic, isr).items()})
 
-    def _poll(self, events: list[Event], levels: dict[lv.LevelKey, lv.Level | None]) -> Frame:
+    def _poll(self, events: list[Event], levels: dict[LevelKey, Level | None]) -> Frame:
         return [*events, ContactMade(at_ms=self.now_ms, node_id=-1, cluster_id="large", gaps=())], levels, 0, self.now_ms
 
     def _sighted(self, node_id: int, presence: str) -> NodeSighted:
@@ -108,11 +109,11 @@ class LargeCluster:
             at_ms=self.now_ms, node_id=node_id, is_broker=True, is_controller=False, address=address, rack=None, presence=presence, cause=""
         )
 
-    def _partitions(self, topic: str, isr: tuple[int, ...]) -> dict[lv.LevelKey, lv.Level | None]:
+    def _partitions(self, topic: str, isr: tuple[int, ...]) -> dict[LevelKey, Level | None]:
         level = lv.PartitionLevel(isr[0] if isr else -1, 0, -1, BROKERS, isr, (), ())
         return {lv.PartitionKey(topic, number): level for number in range(PARTITIONS)}
 
-    def _logs(self, topic: str) -> dict[lv.LevelKey, lv.Level | None]:
+    def _logs(self, topic: str) -> dict[LevelKey, Level | None]:
         end = self._ends[topic]
         level = lv.ReplicaLevel(
             is_leader=True, leader_epoch=0, log_start_offset=0, log_end_offset=end, high_watermark=end, size_bytes=end, segments=-1

@@ -13,6 +13,7 @@ from typing import IO, Concatenate, Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet
 
@@ -106,7 +107,7 @@ class SampleCluster:
         self.open_transactions: dict[tuple[str, int], tuple[int, int]] = {}
         """(first offset, producer id) by partition."""
         self._events: list[ev.Event] = []
-        self._levels: dict[lv.LevelKey, lv.Level | None] = {}
+        self._levels: dict[LevelKey, Level | None] = {}
         self._connections: dict[lv.ConnectionKey, dict[str, int]] = {}
         self._boot(topics)
 
@@ -583,7 +584,7 @@ class SampleCluster:
     def _emit(self, event: ev.Event) -> None:
         self._events.append(event)
 
-    def _level(self, key: lv.LevelKey, level: lv.Level | None) -> None:
+    def _level(self, key: LevelKey, level: Level | None) -> None:
         self._levels[key] = level
 
     def _connect(self, client_id: str, broker_id: int) -> None:
@@ -762,7 +763,7 @@ class SampleCluster:
 
     # --- reading -------------------------------------------------------------------------------
 
-    def drain(self) -> tuple[list[ev.Event], Mapping[lv.LevelKey, lv.Level | None], int]:
+    def drain(self) -> tuple[list[ev.Event], Mapping[LevelKey, Level | None], int]:
         """What happened since the last call, as ``Reader.drain`` gives it."""
         events, levels = self._events, self._levels
         self._events, self._levels = [], {}

@@ -5,6 +5,7 @@ from typing import Any, Final
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry import zookeeper as zk
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from tests.support.window.telemetry_samples import SampleCluster
 
 SERVERS: Final = (201, 202, 203)
@@ -97,7 +98,7 @@ class SampleZooKeeperCluster(SampleCluster):
         if not isinstance(event, ev.QuorumLeaderElected):
             super()._emit(event)
 
-    def _level(self, key: lv.LevelKey, level: lv.Level | None) -> None:
+    def _level(self, key: LevelKey, level: Level | None) -> None:
         if not isinstance(key, lv.QuorumKey):
             super()._level(key, level)
 

@@ -10,8 +10,8 @@ import pytest
 
 from kafkalab.cluster.snapshot import keys_of_node
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey
 from kafkalab.simulator.world.node import SimNode
 from kafkalab.simulator.world.world import SimWorld
@@ -19,7 +19,7 @@ from kafkalab.simulator.zookeeper.world import ZooKeeperWorld
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.states import HealthLevel, NodeState
 
-Report = ev.Event | tuple[lv.LevelKey, lv.Level | None]
+Report = ev.Event | tuple[LevelKey, Level | None]
 
 
 class Message(NamedTuple):
@@ -46,7 +46,7 @@ class Capture:
         if isinstance(event, ev.NodeStarted | ev.NodeKilled | ev.NodePaused | ev.NodeResumed):
             self._assign(event.node_id)
 
-    def _level(self, key: lv.LevelKey, level: lv.Level | None) -> None:
+    def _level(self, key: LevelKey, level: Level | None) -> None:
         self._pending.append((key, level))
         # A broker first reports this value during startup, which happens outside the simulation's steps.
         if isinstance(key, ZkBrokerKey):

@@ -15,8 +15,8 @@ from kafkalab.cluster.errors import RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.findings import FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey, PartitionKey, PartitionLevel
+from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel
 from kafkalab.lab.workload.programs.presets import SAMPLE_PRODUCER
 from kafkalab.ui.bridge.command_gateway import describe_failure
 from kafkalab.ui.features.map.offers import DISMISS, TOUR

@@ -8,8 +8,7 @@ from PySide6.QtWidgets import QAbstractButton
 from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.engine.telemetry.findings import Deed, FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.findings import Deed, FindingsKey, FindingsLevel
 from kafkalab.ui.features.flow.caption import Subject
 from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph

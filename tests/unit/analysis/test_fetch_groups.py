@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
-from kafkalab.engine.telemetry.ledger import FetchMatch
+from kafkalab.engine.telemetry.ring import FetchMatch
 
 
 def use(group, *times, topics=("orders",), has_joined=True):

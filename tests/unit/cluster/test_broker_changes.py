@@ -11,7 +11,8 @@ from kafkalab.cluster.evacuation import plan_evacuation
 from kafkalab.cluster.local import resizing
 from kafkalab.cluster.plan.layout import ClusterPlan, plan, with_broker, without_node
 from kafkalab.cluster.plan.listeners import plan_listeners
-from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, PartitionKey, PartitionLevel
 from kafkalab.lab.api import Lab
 from tests.support.clients.steady_load import Load, check
 from tests.support.ports import free_port

@@ -18,11 +18,10 @@ from kafkalab.cluster.plan.ports import REFUSES_AT_HELD_PORTS, is_port_free
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import HubSubscription
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
-    Level,
-    LevelKey,
     PartitionKey,
     PartitionLevel,
     QuorumKey,

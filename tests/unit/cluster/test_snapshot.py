@@ -4,6 +4,7 @@ import pytest
 
 from kafkalab.cluster.snapshot import NodeFacts, active_controller, build_snapshot, keys_of_node
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import (
     BrokerKey,
     BrokerLevel,
@@ -12,8 +13,6 @@ from kafkalab.engine.telemetry.levels import (
     GroupMemberLevel,
     GroupOffsetKey,
     GroupOffsetLevel,
-    Level,
-    LevelKey,
     NodeKey,
     PartitionKey,
     PartitionLevel,

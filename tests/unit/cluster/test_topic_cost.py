@@ -10,7 +10,8 @@ from kafkalab.client import reassignments, topics
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.snapshot import build_snapshot
 from kafkalab.engine.telemetry.hub import HubSubscription, TelemetryHub
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
 from kafkalab.lab.cluster import LocalCluster
 
 

@@ -12,7 +12,8 @@ from kafkalab.cluster.errors import ClusterStartError, DataDirInUse, HostError, 
 from kafkalab.cluster.local import readiness
 from kafkalab.cluster.plan.ports import REFUSES_AT_HELD_PORTS, is_port_free
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodeStarted, PartitionChanged
-from kafkalab.engine.telemetry.levels import Level, LevelKey, PartitionKey, PartitionLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel
 from tests.support.clients.consuming import take
 from tests.support.timeouts import expire_session
 

@@ -10,7 +10,7 @@ from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.requests.query import RequestFilter, parse_filter
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.findings import FindingsKey
 from kafkalab.learn.lessons.errors import unknown_word
 from kafkalab.learn.lessons.facts import Facts
 from kafkalab.learn.lessons.quantities.table import Value, quantity

@@ -22,8 +22,8 @@ from typing import Final, Literal, NamedTuple
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.telemetry.identity import is_shared_client_id
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupMemberLevel
+from kafkalab.engine.telemetry.ring import FetchMatch
 from kafkalab.ui.model.core.entities import Connection
 
 READ_IDLE_MS: Final = 2_000.0

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.trace.results import Trace, TracedRecord
-from kafkalab.engine.telemetry.levels import Level, LevelKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.shell.context import WindowContext

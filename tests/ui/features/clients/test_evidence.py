@@ -11,8 +11,7 @@ from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.common.processes.shell import shell_command
 from kafkalab.engine.telemetry.applications import ApplicationKey, InstanceSummary, PartitionReads, TopicReads
 from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition, StackSample
-from kafkalab.engine.telemetry.findings import FindingsLevel, SkippedRange, SkippedRecords
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.runs import KILL_NOTICES, OutputLine, RunStateChanged
 from kafkalab.records.reading.shown import Content
 from kafkalab.ui.features.clients.commands import command_words

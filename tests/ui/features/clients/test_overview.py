@@ -8,8 +8,8 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from kafkalab.engine.telemetry.applications import InstanceSummary, PartitionReads, Status, TopicReads, TopicWrites
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
 from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.records.reading.query import Start
 from kafkalab.ui.app.command_follower import follow_command

@@ -16,7 +16,7 @@ from shiboken6 import isValid
 from kafkalab import Lab
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.levels import LedgerKey
+from kafkalab.engine.telemetry.ledger import LedgerKey
 from kafkalab.lab.control.client import ControlClient
 from kafkalab.lab.control.discovery import running_labs
 from kafkalab.testing.live_window import KEPT_NOTICE

@@ -10,6 +10,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.applications import ApplicationSummary, PartitionReads, TopicReads
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ledger import GroupCounts, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.storage import DeletedSegment
 from kafkalab.engine.telemetry.view import LevelChanges
@@ -162,7 +163,7 @@ class Scene:
         group = lv.GroupLevel(
             coordinator_id=1, state="Stable", generation=1, protocol_type="consumer", protocol="range", leader_id="a", members=(member,)
         )
-        levels: dict[lv.LevelKey, lv.Level] = {lv.GroupKey("audit"): group}
+        levels: dict[LevelKey, Level] = {lv.GroupKey("audit"): group}
         if committed >= 0:
             levels[lv.GroupOffsetKey("audit", *ORDERS_0)] = lv.GroupOffsetLevel(offset=committed, leader_epoch=0, metadata="", commit_ms=1)
         self.model.apply([], levels, 0, self.model.now_ms)

@@ -15,8 +15,7 @@ from kafkalab.analysis.ranking import Rank
 from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, TopicReads
 from kafkalab.engine.telemetry.events import OffsetMove, OffsetsReset
-from kafkalab.engine.telemetry.findings import FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.learn.sights import is_displayed, show_sight

@@ -17,6 +17,7 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.model.attached_cluster import AttachedModel
@@ -75,7 +76,7 @@ class Attached:
 
     def poll(self, rounds: int = 1, *, is_read: bool = True) -> Attached:
         member = lv.GroupMemberLevel(member_id=self.member_id, instance_id=None, client_id="c", client_host="", assignment=(("orders", 0),))
-        levels: dict[lv.LevelKey, lv.Level] = {
+        levels: dict[LevelKey, Level] = {
             lv.TopicKey("orders"): lv.TopicLevel(
                 topic_id="x", partitions=1, replication_factor=1, internal=False, min_insync_replicas=1, order=0
             ),

@@ -8,6 +8,7 @@ from kafkalab.analysis.remembered import RememberedApplication
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads, TopicWrites
+from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import NOT_RUNNING
@@ -182,7 +183,7 @@ def test_an_application_that_has_exited_stays_forgotten_until_it_starts_again(mo
 
 def test_findings_are_forgotten_and_restored_with_their_application(model: ClusterModel) -> None:
     findings = tuple(finding("no-progress", application=name) for name in (BILLING.name, "other"))
-    apply(model, summary(ended_ms=1_500) | {lv.FindingsKey(): lv.FindingsLevel(findings=findings)})
+    apply(model, summary(ended_ms=1_500) | {FindingsKey(): FindingsLevel(findings=findings)})
     forget(model, BILLING.name)
     assert model.findings == findings[1:]
     model.memory.restore(BILLING.name, BILLING)

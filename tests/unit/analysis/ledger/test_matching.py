@@ -7,8 +7,8 @@ from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
 from kafkalab.analysis.ledger.lineage import Lineage
 from kafkalab.analysis.ledger.matching import Matcher
 from kafkalab.analysis.ledger.progress import GroupProgress, Markers
-from kafkalab.engine.telemetry.ledger import FetchMatch
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset
+from kafkalab.engine.telemetry.ring import FetchMatch
 from tests.unit.analysis.ledger.test_ledger import PLACE, Brokers
 
 

@@ -15,7 +15,8 @@ from kafkalab.analysis.requests.partitions import partitions_of
 from kafkalab.cli.main import commands
 from kafkalab.engine.telemetry.events import NodeKilled, TopicCreated
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX
-from kafkalab.engine.telemetry.levels import LedgerKey, LinksKey, ReplicaKey, TopicKey
+from kafkalab.engine.telemetry.ledger import LedgerKey
+from kafkalab.engine.telemetry.levels import LinksKey, ReplicaKey, TopicKey
 from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.simulator.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.simulator.world.environment import SimulationFailed

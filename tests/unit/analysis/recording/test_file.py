@@ -21,11 +21,10 @@ from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import Rare, pack, unpack
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import NodeKilled
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.ledger import FetchMatch
-from kafkalab.engine.telemetry.levels import FindingsKey, HeldKey
-from kafkalab.engine.telemetry.ring import CapturedBatch, ConnectionMatch, Cursor, RequestRing, RowChunk
+from kafkalab.engine.telemetry.levels import HeldKey
+from kafkalab.engine.telemetry.ring import CapturedBatch, ConnectionMatch, Cursor, FetchMatch, RequestRing, RowChunk
 from kafkalab.engine.telemetry.rules import HeldEnded, HeldField, HeldRequest
 from tests.support.clients.wire import METADATA, fetch, produce
 from tests.unit.analysis.recording.samples import (

@@ -1,7 +1,5 @@
-import importlib
 import math
-import pkgutil
-from typing import Any, get_args
+from typing import Any
 
 import pytest
 from msgspec import inspect, msgpack
@@ -9,10 +7,10 @@ from msgspec import inspect, msgpack
 from kafkalab.analysis.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, classes_in, current_layouts, needs_rearranging
 from kafkalab.analysis.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
 from kafkalab.common.texts import Translatable
-from kafkalab.engine import telemetry
 from kafkalab.engine.telemetry.events import Event, NodeKilled, OffsetMove, OffsetsReset
-from kafkalab.engine.telemetry.levels import Level, PartitionKey, PartitionLevel, TopicKey
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, TopicKey
 from kafkalab.engine.telemetry.rules import Rule, RuleChanged
+from tests.support.telemetry_classes import telemetry_classes
 from tests.unit.analysis.recording.samples import START_MS, TEXT, frame_of_everything
 
 KILLED = {"at_ms": 5.0, "node_id": 1, "cause": "you"}
@@ -30,12 +28,9 @@ def read(events: Any = (), levels: Any = (), layouts: Any = None) -> RecordedFra
 
 
 def test_the_table_has_every_event_and_gauge_and_no_name_twice() -> None:
-    modules = [
-        importlib.import_module(f"{telemetry.__name__}.{module_info.name}") for module_info in pkgutil.iter_modules(telemetry.__path__)
-    ]
-    events = {kind for module in modules for kind in vars(module).values() if isinstance(kind, type) and issubclass(kind, Event)}
-    assert set(EVENTS.values()) == events - {Event}
-    assert LEVELS_BY_KEY.keys() == KEYS.keys() and set(LEVELS_BY_KEY.values()) == set(get_args(Level))
+    assert set(EVENTS.values()) == telemetry_classes(Event)
+    assert set(KEYS.values()) == {kind for kind in telemetry_classes(tuple) if kind.__name__.endswith("Key") or hasattr(kind, "spec")}
+    assert LEVELS_BY_KEY.keys() == KEYS.keys()
     described = inspect.multi_type_info([*EVENTS.values(), *KEYS.values(), *LEVELS_BY_KEY.values()])
     assert len({type_info.cls for top in described for type_info in classes_in(top)}) == len(current_layouts())
 

@@ -12,8 +12,7 @@ from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.applications import LedgerUpdate
-from kafkalab.engine.telemetry.ledger import FetchMatch
-from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, CapturedBatch, ConnectionMatch, Cursor, RequestRing, RowChunk
+from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, CapturedBatch, ConnectionMatch, Cursor, FetchMatch, RequestRing, RowChunk
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.requests.rows import chunk_of, fetched
 

@@ -16,9 +16,9 @@ from kafkalab.analysis.trace.wording import reader_words, trace_lines
 from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.drops import EXPIRED_WINDOW, NULL_KEY, DroppedRecord, Drops
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, RecordPosition
-from kafkalab.engine.telemetry.findings import Finding, FindingsLevel, SkippedRange, SkippedRecords
+from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
-from kafkalab.engine.telemetry.levels import FindingsKey, GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, RangeInFlight, Setback
 from tests.unit.analysis.ledger.test_ledger import PLACE, Brokers
 

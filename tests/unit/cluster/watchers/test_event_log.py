@@ -1,9 +1,7 @@
 """Tests that every event is logged with the same wording as in the timeline."""
 
-import importlib
 import io
 import logging
-import pkgutil
 import re
 import subprocess
 import sys
@@ -19,7 +17,6 @@ from kafkalab.cluster.options import Isolation
 from kafkalab.cluster.watchers import event_log
 from kafkalab.cluster.watchers.event_log import PARTITION_LINES_MAX, EventLog
 from kafkalab.common.processes.log_format import LineFormatter
-from kafkalab.engine import telemetry
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, StackSample
 from kafkalab.engine.telemetry.java import JavaState
@@ -33,18 +30,11 @@ from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.cluster import ClusterModel
 from tests.support.annotations import written_types
 from tests.support.fakes.logged_events import log_event
+from tests.support.telemetry_classes import telemetry_classes
 from tests.support.waiting import wait_for
 
 FORGED = "a\n2030-01-01 00:00:00,000 ERROR b\r\x1b[2J\x85\u2028\u202e"
-KINDS = sorted(
-    {
-        kind
-        for module in pkgutil.iter_modules(telemetry.__path__, f"{telemetry.__name__}.")
-        for kind in vars(importlib.import_module(module.name)).values()
-        if isinstance(kind, type) and issubclass(kind, ev.Event) and kind is not ev.Event
-    },
-    key=lambda kind: kind.__name__,
-)
+KINDS = sorted(telemetry_classes(ev.Event), key=lambda kind: kind.__name__)
 
 
 def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:

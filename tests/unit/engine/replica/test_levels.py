@@ -12,13 +12,12 @@ from kafkalab.engine.replica.levels import ReplicaLevels
 from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.replica.segment_lists import SegmentLists
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import (
     LEVEL_INTERVAL_MS,
     SEGMENTS_INTERVAL_MS,
     SEGMENTS_REPORTED_MAX,
     SEGMENTS_SAMPLED_MAX,
-    Level,
-    LevelKey,
     OlderSegmentsKey,
     ReplicaLevel,
     RetentionFacts,

@@ -6,7 +6,8 @@ import pytest
 
 from kafkalab.engine.telemetry.events import NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupOffsetKey, GroupOffsetLevel, Level, LevelKey, NodeKey
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupOffsetKey, GroupOffsetLevel, NodeKey
 
 GROUP, OFFSET = GroupKey("billing"), GroupOffsetKey("billing", "orders", 0)
 

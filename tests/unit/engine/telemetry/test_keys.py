@@ -1,35 +1,38 @@
-import importlib
-import pkgutil
-from typing import Any, get_args, get_type_hints
+from typing import Any, NamedTuple, get_type_hints
 
 import pytest
 
+from kafkalab.analysis.recording.classes import KEY_CLASSES
 from kafkalab.cluster.snapshot import keys_of_host, keys_of_node
-from kafkalab.engine import telemetry
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.keys import Lifetime
+from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 from kafkalab.engine.telemetry.share import InFlightKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 
-def defined_key_classes() -> set[type]:
-    modules = [importlib.import_module(found.name) for found in pkgutil.iter_modules(telemetry.__path__, f"{telemetry.__name__}.")]
-    classes = {value for module in modules for value in vars(module).values() if isinstance(value, type) and issubclass(value, tuple)}
-    return {found for found in classes if found.__name__.endswith("Key") or hasattr(found, "spec")}
+class GreetingKey(NamedTuple):
+    kind: str = "greeting"
+
+    @staticmethod
+    def spec() -> KeySpec[str]:
+        return KeySpec(str, Lifetime.HOST)
 
 
-def test_every_key_class_is_declared() -> None:
-    assert defined_key_classes() == set(lv.KEY_SPECS), "Give the key a spec() method and add it to LevelKey."
-    assert {spec.value_type for spec in lv.KEY_SPECS.values()} == set(get_args(lv.Level)), "Add the value type to Level."
+def test_the_hub_carries_a_gauge_that_no_table_lists() -> None:
+    hub = TelemetryHub()
+    reader = hub.open_reader()
+    hub.level(GreetingKey(), "hello")
+    assert reader.drain() == ([], {GreetingKey(): "hello"}, 0)
+    assert keys_of_host(hub.levels()) == [GreetingKey()]
 
 
 def test_keys_of_different_classes_cannot_be_equal() -> None:
-    assert {key_class._fields[-1] for key_class in lv.KEY_SPECS} == {"kind"}
-    assert len({key_class._field_defaults["kind"] for key_class in lv.KEY_SPECS}) == len(lv.KEY_SPECS)
+    assert {key_class._fields[-1] for key_class in KEY_CLASSES} == {"kind"}
+    assert len({key_class._field_defaults["kind"] for key_class in KEY_CLASSES}) == len(KEY_CLASSES)
 
 
-@pytest.mark.parametrize("key_class", lv.KEY_SPECS)
+@pytest.mark.parametrize("key_class", KEY_CLASSES)
 def test_a_gauge_has_the_fields_that_its_lifetime_needs(key_class: Any) -> None:
     spec = key_class.spec()
     value_fields = get_type_hints(spec.value_type)

@@ -21,8 +21,7 @@ from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
 from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS
 from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, RecordPosition, StackSample, StackSampled
-from kafkalab.engine.telemetry.findings import FindingsLevel
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
 from tests.unit.analysis.applications.world import Log
 

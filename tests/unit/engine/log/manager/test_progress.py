@@ -10,7 +10,8 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.log.manager.manager import LogManager
-from kafkalab.engine.telemetry.levels import LOGS_INTERVAL_MS, Level, LevelKey, LogsKey, LogsLevel
+from kafkalab.engine.telemetry.keys import Level, LevelKey
+from kafkalab.engine.telemetry.levels import LOGS_INTERVAL_MS, LogsKey, LogsLevel
 from tests.support.fakes.manual_clock import ManualClock
 from tests.support.fakes.recording_sink import RecordingSink
 
