@@ -15,6 +15,9 @@ from kafkalab.version import __version__
 
 if TYPE_CHECKING:
     from kafkalab.analysis.ledger.statement import GroupLedger, LedgerCount, ProducerLedger, TopicLedger
+    from kafkalab.analysis.telemetry.findings import Finding
+    from kafkalab.analysis.telemetry.java import JavaProgram
+    from kafkalab.analysis.telemetry.ledger import LedgerEntry
     from kafkalab.analysis.trace.results import Trace, TracedField, TracedReader, TracedRecord
     from kafkalab.cluster.errors import (
         ClusterStartError,
@@ -37,9 +40,6 @@ if TYPE_CHECKING:
     )
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.engine.common.errors import Errors
-    from kafkalab.engine.telemetry.findings import Finding
-    from kafkalab.engine.telemetry.java import JavaProgram
-    from kafkalab.engine.telemetry.ledger import LedgerEntry
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
     from kafkalab.lab.api import Lab
     from kafkalab.records.finding import TopicRecord
@@ -84,9 +84,9 @@ _MODULES = (
     "kafkalab.engine.common.config",
     "kafkalab.cluster.errors",
     "kafkalab.cluster.snapshot",
-    "kafkalab.engine.telemetry.findings",
-    "kafkalab.engine.telemetry.java",
-    "kafkalab.engine.telemetry.ledger",
+    "kafkalab.analysis.telemetry.findings",
+    "kafkalab.analysis.telemetry.java",
+    "kafkalab.analysis.telemetry.ledger",
     "kafkalab.engine.telemetry.rules",
     "kafkalab.analysis.trace.results",
     "kafkalab.cluster.nodes.rule_control",

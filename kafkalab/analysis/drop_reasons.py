@@ -2,8 +2,8 @@
 
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.telemetry import drops
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry import drops
 
 
 class ReasonWords(NamedTuple):

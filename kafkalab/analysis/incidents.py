@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 from msgspec import Meta
 
 from kafkalab.analysis.stored_texts import rebuilt_text
+from kafkalab.analysis.telemetry.findings import Finding, Severity, SkippedRange, SkippedRecords
 from kafkalab.common.texts import Translatable
-from kafkalab.engine.telemetry.findings import Finding, Severity, SkippedRange, SkippedRecords
 
 Time = Annotated[float, Meta(ge=0, le=32_000_000_000_000)]
 """Milliseconds since the epoch. Windows cannot format a date after the year 3000."""

@@ -5,9 +5,9 @@ from functools import cache
 from operator import is_
 from typing import Any, Final, cast
 
+from kafkalab.analysis.telemetry.secret_marks import Printed, marked_values
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import edited
-from kafkalab.engine.telemetry.secret_marks import Printed, marked_values
 
 FREE_TEXT_FIELDS: Final = frozenset(
     {

@@ -5,8 +5,8 @@ Two claims need proof separately: that an exception ended the process, and that 
 
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
 
 MAY_BE_CAUSE: Final = translatable("It may be the cause.")
 MAY_HAVE_CAUSED: Final = translatable("may have caused {exception}")

@@ -11,12 +11,12 @@ from typing import Final, Literal, NamedTuple, get_args
 
 from kafkalab.analysis.error_catalog import is_transient
 from kafkalab.analysis.explanations import EXITS, EXPLANATIONS, State, explains
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
-from kafkalab.engine.telemetry.evidence import ExceptionSummary
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.group_statuses import GroupCondition, GroupStatus
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.requests import GivenError
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 
 class Rank(IntEnum):

@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.proof import place_of, range_words
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import OffsetRange, RecordPosition
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
 
 PARTITIONS_NAMED_MAX: Final = 3
 

@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.analysis.telemetry.runs import KILL_NOTICES, KILLED_STATUS, Run, RunStateChanged
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.runs import KILL_NOTICES, KILLED_STATUS, Run, RunStateChanged
 
 RUNNING: Final = translatable("running")
 STOPPED: Final = translatable("stopped by the user")

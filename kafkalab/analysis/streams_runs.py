@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Sequence
 from typing import Protocol
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.drops import Drops
 from kafkalab.engine.telemetry.client_reports import STREAMS_ENTRIES_MAX, SubtopologyItem
-from kafkalab.engine.telemetry.drops import Drops
 from kafkalab.engine.telemetry.frameworks import operation_of
 
 

@@ -265,8 +265,8 @@ def read_options(
         options.check()
         node_settings(options.node_config, options.brokers, on_zookeeper=bool(options.zookeeper))
         if options.connect:
+            from kafkalab.analysis.telemetry.java import JavaKind
             from kafkalab.cli.tools.java_programs import provide_jars
-            from kafkalab.engine.telemetry.java import JavaKind
 
             provide_jars(JavaKind.CONNECT, download=given["download"])
     except (ConfigError, HostError, ValueError) as e:

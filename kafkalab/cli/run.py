@@ -25,7 +25,7 @@ from kafkalab.cli.exec import (
 
 if TYPE_CHECKING:
     from kafkalab.analysis.output.repeats import RepeatedLine
-    from kafkalab.engine.telemetry.applications import ApplicationSummary
+    from kafkalab.analysis.telemetry.applications import ApplicationSummary
     from kafkalab.runner.remote import RemoteCluster
 
 DISCONNECT_WAIT_S: Final = 2.0

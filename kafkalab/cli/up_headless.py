@@ -11,6 +11,7 @@ from contextlib import ExitStack, closing, suppress
 from functools import partial
 from typing import Final
 
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.data_dir.json_file import UnusableFile
 from kafkalab.cluster.data_dir.output_files import folder_in, keep_output
 from kafkalab.cluster.errors import HostError
@@ -24,7 +25,6 @@ from kafkalab.common.processes.session_end import handle_session_end
 from kafkalab.common.processes.shell import shell_command
 from kafkalab.common.processes.signals import end_signals, handle_signals
 from kafkalab.common.terminal_output import unescaped
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.console import Console
 from kafkalab.runner.locale_coercion import without_coerced_locale
 from kafkalab.runner.program import Launch

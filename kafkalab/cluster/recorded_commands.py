@@ -10,6 +10,7 @@ from functools import wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.analysis.telemetry.recorded import CommandGiven
 from kafkalab.cluster.command import Command
 from kafkalab.cluster.commands.cluster import COMMANDS, ClusterCommands
 from kafkalab.cluster.errors import HostError
@@ -19,7 +20,6 @@ from kafkalab.cluster.queries.findings import ClientFindings
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.recorded import CommandGiven
 from kafkalab.engine.telemetry.ring import Cursor
 
 if TYPE_CHECKING:

@@ -7,6 +7,7 @@ from functools import partial
 from random import Random
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.client.login import ADMIN
 from kafkalab.client.security import ClusterAccess
 from kafkalab.cluster.errors import HostError
@@ -21,7 +22,6 @@ from kafkalab.cluster.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
 from kafkalab.common.endpoints import ListenerReach
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import edited, translatable
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.lab.control.service import ControlService
@@ -32,9 +32,9 @@ from kafkalab.registry.service import RegistryCluster, RegistryService
 if TYPE_CHECKING:
     from kafkalab.analysis.joins.inputs import JoinClues
     from kafkalab.analysis.joins.results import JoinReport
+    from kafkalab.analysis.telemetry.evidence import RecordPosition
     from kafkalab.cluster.commands.stepping import PreviousOffsets
     from kafkalab.cluster.runs.reports import RunReply, RunReport
-    from kafkalab.engine.telemetry.evidence import RecordPosition
     from kafkalab.records.formats import RegistryAddress
     from kafkalab.records.stepping.stepper import Stepper
     from kafkalab.records.tracing.search import TraceSource

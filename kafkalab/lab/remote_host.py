@@ -13,6 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
+from kafkalab.analysis.telemetry.java import JavaProgram, JavaProgramKey
 from kafkalab.client.security import ClusterAccess
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.host_facts import HostFacts
@@ -24,7 +25,6 @@ from kafkalab.common.endpoints import ListenerReach
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
 
 _log = logging.getLogger(__name__)
 

@@ -6,16 +6,16 @@ from contextlib import suppress
 
 from kafkalab.analysis.stepping.rewinding import plan_rewinds
 from kafkalab.analysis.stepping.wording import SHARE_REFUSAL
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.commands.stepping import PreviousOffsets
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey
-from kafkalab.engine.telemetry.runs import Run
 
 
 class StepThrough:

@@ -23,10 +23,10 @@ from kafkalab.common.texts import counted, edited, one_line, translatable
 
 if TYPE_CHECKING:
     from kafkalab.analysis.schema_ids import Part
+    from kafkalab.analysis.telemetry.applications import ApplicationSummary
+    from kafkalab.analysis.telemetry.findings import Finding
     from kafkalab.cluster.admin import AdminClient
     from kafkalab.cluster.options import RecordOptions
-    from kafkalab.engine.telemetry.applications import ApplicationSummary
-    from kafkalab.engine.telemetry.findings import Finding
     from kafkalab.records.finding import Matches, MatchReader, TopicRecord
     from kafkalab.records.formats import RegistryAddress
     from kafkalab.records.writing.conventions import Conventions

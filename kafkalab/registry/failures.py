@@ -13,6 +13,7 @@ from urllib.parse import unquote
 from starlette.requests import Request
 
 from kafkalab.analysis.findings.recent import Recent
+from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.common.texts import joined
 from kafkalab.engine.server.applications.finder import PROCESS_FINDER, FoundProcess, Miss
 from kafkalab.engine.server.applications.identification import HOLD_S
@@ -20,7 +21,6 @@ from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, ClientIdentity, Declaration, fallback_name, is_built_in
-from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.records.formats.schema import brief
 from kafkalab.registry.errors import Code, RegistryError
 from kafkalab.registry.notices import Notice, Tolerated

@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.cluster.data_dir.registry_state import RegistryState, read_registry_state, write_registry_state
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.endpoints import LOCALHOST, is_loopback
 from kafkalab.common.texts import translatable
 from kafkalab.common.web.listener import HttpListener, bind_failure, failed_address
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
 from kafkalab.registry.topic import TOPIC, create_if_missing
 
 if TYPE_CHECKING:

@@ -9,6 +9,7 @@ from typing import Final
 
 import msgspec
 
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.cluster.data_dir.output_files import (
     FILE_BYTES_MAX,
     FILE_VERSION,
@@ -28,7 +29,6 @@ from kafkalab.cluster.runs.limits import shortened
 from kafkalab.cluster.runs.reports import ReportedException
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.engine.telemetry.running_clock import running_s
-from kafkalab.engine.telemetry.runs import OutputLine
 
 _log = logging.getLogger("kafkalab.runner")
 

@@ -6,8 +6,8 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Final
 
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.common.terminal_output import escape_controls
-from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.lines import LineSplitter
 from kafkalab.runner.reading import SILENCE_S

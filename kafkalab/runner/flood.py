@@ -8,8 +8,8 @@ from typing import Final
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.floods import Passage, cut_near, passages_in
 from kafkalab.analysis.output.notices import notice_in
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX
 from kafkalab.runner.buffer import BufferedOutput, Chunk
 from kafkalab.runner.lines import LINES_MAX, LineSplitter
 from kafkalab.runner.outbox import BURST_BYTES, FINAL_BYTES

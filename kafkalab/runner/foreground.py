@@ -9,10 +9,10 @@ from contextlib import closing
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.repeats import RepeatedLine
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.common.processes.signals import end_signals, handle_signals
 from kafkalab.common.texts import joined
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.locale_coercion import without_coerced_locale
 from kafkalab.runner.log_follower import LogFollower
 from kafkalab.runner.program import Launch

@@ -4,7 +4,7 @@ import codecs
 import re
 from typing import Final
 
-from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OutputLine, Stream
+from kafkalab.analysis.telemetry.runs import LINE_LENGTH_MAX, OutputLine, Stream
 from kafkalab.runner.buffer import BufferedOutput, Chunk
 from kafkalab.runner.code_pages import decode_legacy, system_encodings
 

@@ -6,12 +6,12 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.runs.marking import marking
 from kafkalab.cluster.runs.sources import Sources, with_source
 from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.log_file import LogFile
 from kafkalab.runner.naming import id_of

@@ -5,10 +5,10 @@ from collections.abc import Callable, Hashable, Iterable
 from typing import Final
 
 from kafkalab.analysis.output.discards import RANGES_MAX
+from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
 from kafkalab.cluster.runs.limits import EXCEPTIONS_MAX, shortened
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
 
 BURST_BYTES: Final = 200_000
 BYTES_PER_S: Final = 10_000

@@ -11,9 +11,9 @@ from typing import Final, NamedTuple
 
 import psutil
 
+from kafkalab.analysis.telemetry.runs import KillReason
 from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.engine.server.applications.run_clients import START_ID_VARIABLE
-from kafkalab.engine.telemetry.runs import KillReason
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.launchers import PausedLaunchers, master_of, recipients_among
 from kafkalab.runner.members import Members, has_name, is_alive, parent_of

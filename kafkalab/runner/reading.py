@@ -12,8 +12,8 @@ from kafkalab.analysis.output.exceptions import ExceptionReader, Found
 from kafkalab.analysis.output.final_errors import LINES_MAX, final_error
 from kafkalab.analysis.output.notices import notice_in
 from kafkalab.analysis.output.repeats import RepeatedLine, repeating_warning
+from kafkalab.analysis.telemetry.runs import OutputLine, Stream
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.telemetry.runs import OutputLine, Stream
 from kafkalab.runner.buffer import BufferedOutput, OutputBuffer
 from kafkalab.runner.flood import Flood, is_flood
 from kafkalab.runner.lines import LineSplitter

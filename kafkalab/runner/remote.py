@@ -18,8 +18,8 @@ from kafkalab.runner.program import Launch
 from kafkalab.runner.reporter import ClusterGone, ReportRejected
 
 if TYPE_CHECKING:
-    from kafkalab.engine.telemetry.applications import ApplicationSummary
-    from kafkalab.engine.telemetry.runs import Run
+    from kafkalab.analysis.telemetry.applications import ApplicationSummary
+    from kafkalab.analysis.telemetry.runs import Run
 
 TIMEOUT_S: Final = 15.0
 

@@ -10,11 +10,11 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.limits import SAMPLES_MAX, limited
 from kafkalab.cluster.runs.reports import ReportedException, ReportedSample, RunReply, RunReport, RunRequest
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.outbox import ExceptionOutbox, LineOutbox
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.runs import Stream
+from kafkalab.analysis.telemetry.runs import Stream
 from kafkalab.runner.redirected_file import readable_path
 
 STDOUT: Final = 1

@@ -10,6 +10,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.output.repeats import RepeatedLine
+from kafkalab.analysis.telemetry.evidence import PrintedException, StackSample
+from kafkalab.analysis.telemetry.runs import ENDED_FROM_OUTSIDE, KillReason, OutputLine, Run, RunOrigin
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.marking import marking
 from kafkalab.cluster.runs.reports import ReportedException, ReportedSample, RunRequest
@@ -18,9 +20,7 @@ from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.common.processes.executables import find_executable
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
 from kafkalab.engine.telemetry.identity import NAME_VARIABLE
-from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, KillReason, OutputLine, Run, RunOrigin
 from kafkalab.runner.buffer import OutputBuffer, wall_ms
 from kafkalab.runner.naming import id_of, name_of
 from kafkalab.runner.program import STOP_GRACE_S, Launch, Program

@@ -4,8 +4,8 @@ import sys
 from collections.abc import Mapping, Sequence
 from typing import Final, Protocol
 
+from kafkalab.analysis.telemetry.runs import Stream
 from kafkalab.common.processes.process_tree import ProcessTree, Streams
-from kafkalab.engine.telemetry.runs import Stream
 from kafkalab.runner.buffer import OutputBuffer
 from kafkalab.runner.channel import Channel
 from kafkalab.runner.redirected_file import RedirectedFile

@@ -14,8 +14,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+from kafkalab.analysis.telemetry import ledger, membership
 from kafkalab.common.text_files import decode_text
-from kafkalab.engine.telemetry import elections, ledger, membership, migration, rules, zookeeper
+from kafkalab.engine.telemetry import elections, migration, rules, zookeeper
 from kafkalab.engine.telemetry import events as event_types
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped

@@ -8,9 +8,9 @@ from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from typing import Final
 
+from kafkalab.analysis.telemetry.recorded import CommandExited
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.common.processes.signals import handle_signals
-from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.runner.routes import routes_to_own_streams
 from kafkalab.runner.runner import LEFTOVERS_NOTICE, Runner, RunOptions

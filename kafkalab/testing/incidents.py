@@ -9,11 +9,11 @@ from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.proof import how_to_prove, place_of, proven_record, range_words
 from kafkalab.analysis.ranking import last_exit_status
 from kafkalab.analysis.restart_skips import committed_in, skip_sentence
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.runs import KILLED_STATUS
 from kafkalab.common.texts import abridged
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition, StackSample
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.runs import KILLED_STATUS
 
 MESSAGE_LENGTH_MAX: Final = 200
 RANGES_TOLD_MAX: Final = 3

@@ -14,13 +14,13 @@ from kafkalab.analysis.masking import masked
 from kafkalab.analysis.output.repeats import RepeatedLine
 from kafkalab.analysis.output.start_failures import is_start_failure
 from kafkalab.analysis.ranking import worst_first
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.texts import abridged, counted, one_line
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey
 from kafkalab.engine.telemetry.rule_wording import rule_words
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.testing.incidents import earlier_exception_lines, incident_of, kill_lines
 
 if TYPE_CHECKING:

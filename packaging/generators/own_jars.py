@@ -11,11 +11,11 @@ import tempfile
 from pathlib import Path
 from zipfile import ZipFile, ZipInfo
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.java.guard import GUARD_CLASS, guard_jar
 from kafkalab.cluster.java.jars import class_path
 from kafkalab.cluster.java.runtime import VERSION_MIN
 from kafkalab.cluster.java.streams_demos import demo_jar
-from kafkalab.engine.telemetry.java import JavaKind
 
 
 def build(target: Path, kind: JavaKind, services: dict[str, str]) -> None:

@@ -1471,7 +1471,7 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/telemetry/runs.py</name>
+    <name>kafkalab/analysis/telemetry/runs.py</name>
     <message>
       <source>{program} was killed, because it did not exit in time.</source>
       <translation>{program}이(가) 제한 시간 안에 종료되지 않아 강제 종료했습니다.</translation>

@@ -17,9 +17,9 @@ os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
 
 from PySide6.QtWidgets import QApplication
 
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted
 from kafkalab.common.processes.collector import collecting_rarely
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.ui.features.clients.output_panel import OutputPanel
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.shell.parts.stage import CLIENTS

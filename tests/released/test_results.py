@@ -5,9 +5,9 @@ import json
 import pytest
 
 from kafkalab import Finding, LedgerEntry, Trace, TracedReader, TracedRecord
+from kafkalab.analysis.telemetry.applications import InstanceSummary
 from kafkalab.cluster.interface import QUERIES
 from kafkalab.cluster.queries.serialization import convert_arguments
-from kafkalab.engine.telemetry.applications import InstanceSummary
 from kafkalab.lab.control.openapi import openapi_document
 
 RELEASED_FIELDS = {
@@ -52,4 +52,4 @@ def test_the_ledgers_offset_range_keeps_its_schema_name():
 
 def test_no_other_schema_is_renamed_by_a_class_with_the_same_name():
     qualified = {name for name in openapi_document()["components"]["schemas"] if name.startswith("kafkalab")}
-    assert qualified == {"kafkalab.engine.telemetry.evidence.OffsetRange", "kafkalab.cluster.queries.serialization.OffsetRange"}
+    assert qualified == {"kafkalab.analysis.telemetry.evidence.OffsetRange", "kafkalab.cluster.queries.serialization.OffsetRange"}

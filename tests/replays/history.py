@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from kafkalab.engine.telemetry.group_statuses import GroupStatus
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus
 from tests.conformance.status.run import Sample
 from tests.replays.replay import PolledSample
 from tests.replays.run_file import RecordedRun, Subject

@@ -9,6 +9,8 @@ from unittest.mock import patch
 
 from kafkalab.analysis.findings.examiner import Examiner
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry import runs
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionPrinted, StackSampled
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.attached.host import AttachedCluster
 from kafkalab.cluster.attached.rounds import Round
@@ -18,9 +20,7 @@ from kafkalab.engine.capture.packing import unpack
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications.owners import is_process_alive
-from kafkalab.engine.telemetry import runs
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES

@@ -11,14 +11,14 @@ from kafkalab.analysis.applications import tracker
 from kafkalab.analysis.applications.polled.lookups import find_waiting_record
 from kafkalab.analysis.applications.polled.state import Lookup, Position
 from kafkalab.analysis.findings.examiner import Examiner
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, GroupStatusKey
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.cluster.attached.rounds import Round
 from kafkalab.cluster.attached.statuses import FETCH_INTERVAL_S, StatusKeeper
 from kafkalab.cluster.watchers.findings import ROUND_S
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import iter_headers
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import summary_name
 from kafkalab.engine.telemetry.view import LevelView

@@ -10,8 +10,8 @@ import msgspec
 
 from kafkalab.analysis.recording.classes import Layouts, classes_in, current_layouts, needs_rearranging, rearranged, type_of
 from kafkalab.analysis.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ring import RingUpdate
 from tests.conformance.status.run import Truth
 

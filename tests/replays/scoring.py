@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding
 from tests.conformance.status import statements
 from tests.conformance.status.habits import habits_of
 from tests.conformance.status.run import Sample

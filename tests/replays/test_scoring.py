@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from kafkalab.engine.telemetry.evidence import OffsetRange
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
+from kafkalab.analysis.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, WaitingRecord
 from tests.conformance.status.run import Sample, Truth
 from tests.replays.replay import PolledSample
 from tests.replays.run_file import Fault, Subject

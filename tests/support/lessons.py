@@ -5,13 +5,13 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, cast
 
+from kafkalab.analysis.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 from kafkalab.client.security import ClusterAccess
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import ForwardedCommands
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import ClusterSnapshot, NodeFacts, build_snapshot
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 from kafkalab.lab.workload.programs.roster import ProgramRoster
 from kafkalab.learn.lessons.stage import LessonStage

@@ -4,8 +4,8 @@ import json
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 
 class Sample(NamedTuple):

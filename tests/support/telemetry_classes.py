@@ -3,7 +3,7 @@
 import importlib
 import pkgutil
 
-PACKAGES = ("kafkalab.engine.telemetry",)
+PACKAGES = ("kafkalab.engine.telemetry", "kafkalab.analysis.telemetry")
 
 
 def telemetry_classes(base: type) -> set[type]:

@@ -30,8 +30,8 @@ from kafkalab.analysis.applications.state import (
 from kafkalab.analysis.fetch_groups import NO_GROUP
 from kafkalab.analysis.ledger.progress import MARKERS_MAX, Markers
 from kafkalab.analysis.ledger.spans import without
+from kafkalab.analysis.telemetry.ledger import PRODUCER_KINDS, LedgerLevel, ProducerCounts, is_lower_bound
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
-from kafkalab.engine.telemetry.ledger import PRODUCER_KINDS, LedgerLevel, ProducerCounts, is_lower_bound
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LogPlace, NodeReport, Rejection, WrittenRuns
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, GroupOffsetKey
 from kafkalab.engine.telemetry.view import LevelView

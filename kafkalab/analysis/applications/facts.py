@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.run_states import EXITED, RUNNING, STOPPED, exit_fact
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Facts
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Facts
 from kafkalab.engine.telemetry.frameworks import is_changelog
 
 NONE_PRINTED: Final = translatable("none printed")

@@ -10,13 +10,13 @@ from typing import Final
 from kafkalab.analysis.applications.pauses import Pauses
 from kafkalab.analysis.applications.state import Application, Instance, entry
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, RunKey
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
 from kafkalab.engine.protocol.apis import ApiRole, apis_with
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.rules import Effect, HeldRequest, RuleHit
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, RunKey
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.view import LevelChanges, LevelView
 
 AFTERMATH_MS: Final = 10_000

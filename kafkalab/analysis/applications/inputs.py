@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 
 
 def topics_read(summary: ApplicationSummary) -> set[str]:

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.proof import proof_sentence, range_words, suspect_sentence
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordEvidence, RecordPosition
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordEvidence, RecordPosition
 
 QUOTE_LENGTH_MAX: Final = 60
 RECORDS_MAX: Final = 50

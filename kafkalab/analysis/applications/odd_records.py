@@ -10,10 +10,10 @@ from collections.abc import Container, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.schema_ids import schema_header
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.record.compression import Codec
-from kafkalab.engine.telemetry.findings import RequestId
 
 PEERS_MIN: Final = 2
 FIELD_PEERS: Final = 20

@@ -15,7 +15,7 @@ from kafkalab.analysis.applications.lifecycle import RESTART_MS_MIN
 from kafkalab.analysis.applications.measured import FailedSends
 from kafkalab.analysis.applications.state import Application, GroupSession, Instance, Reading, TrackedClient
 from kafkalab.analysis.fetch_groups import NO_GROUP
-from kafkalab.engine.telemetry.applications import Milestone
+from kafkalab.analysis.telemetry.applications import Milestone
 
 PARTS_MAX: Final = 32
 """How many groups of one name are judged alone. Those that were used last are chosen."""

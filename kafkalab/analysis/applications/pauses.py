@@ -6,9 +6,9 @@ from typing import Final
 
 from kafkalab.analysis.applications.state import Application, Instance, Verdict
 from kafkalab.analysis.stepping.wording import waiting_text
+from kafkalab.analysis.telemetry.breakpoints import ClientProcessKey, ClientProcessLevel, ProcessState
+from kafkalab.analysis.telemetry.stepping import SteppingKey, SteppingLevel
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.breakpoints import ClientProcessKey, ClientProcessLevel, ProcessState
-from kafkalab.engine.telemetry.stepping import SteppingKey, SteppingLevel
 from kafkalab.engine.telemetry.view import LevelChanges
 
 REMEMBERED_MS: Final = 120_000

@@ -4,7 +4,7 @@ import math
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, OffsetRange, RecordPosition
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, OffsetRange, RecordPosition
 
 RECENT_MS: Final = 60_000
 REPEATS_MIN: Final = 5

@@ -9,8 +9,8 @@ from kafkalab.analysis.applications.identities import CANNOT_TELL_APART, contain
 from kafkalab.analysis.applications.parts import group_part, remainder, separate_groups
 from kafkalab.analysis.applications.service_parts import combined_topics, service_parts
 from kafkalab.analysis.applications.state import Application
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.identity import application_labels, part_name
 
 _JUDGED_ALONE: Final = translatable("Each of its groups has its own status.")

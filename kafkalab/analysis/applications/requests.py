@@ -8,8 +8,8 @@ from kafkalab.analysis.applications.state import ConnectionId, Source, TrackedCl
 from kafkalab.analysis.error_catalog import is_expected
 from kafkalab.analysis.requests.partitions import PartitionFacts, name_of_topic
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.applications import ConsumerProtocol
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole
-from kafkalab.engine.telemetry.applications import ConsumerProtocol
 
 _PROTOCOLS: Final[Mapping[int, ConsumerProtocol]] = {
     ApiKey.JOIN_GROUP: "classic",

@@ -17,18 +17,18 @@ from kafkalab.analysis.applications.streams_evidence import StreamsEvidence
 from kafkalab.analysis.applications.trend import Rates
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.fetch_groups import NO_GROUP, GroupUse, groups_of_fetch
+from kafkalab.analysis.telemetry.applications import ConsumerProtocol, Milestone, Status, TopicReads
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, StackSampled
+from kafkalab.analysis.telemetry.findings import RequestId
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CapturedConnection
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.record.compression import Codec
-from kafkalab.engine.telemetry.applications import ConsumerProtocol, Milestone, Status, TopicReads
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSampled
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_main_consumer
 from kafkalab.engine.telemetry.identity import is_unresolved, part_name
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
 from kafkalab.engine.telemetry.ring import FetchMatch
-from kafkalab.engine.telemetry.runs import OutputLine
 
 _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zstandard"}
 """The compression codecs that require an additional package in some client libraries. Every library supports gzip."""

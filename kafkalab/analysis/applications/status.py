@@ -14,9 +14,9 @@ from kafkalab.analysis.applications.state import Application, Consumer, Instance
 from kafkalab.analysis.applications.verdicts import urgency
 from kafkalab.analysis.applications.wording import format_duration
 from kafkalab.analysis.proof import place_of
+from kafkalab.analysis.telemetry.runs import KILLED_STATUS
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import GroupLevel
-from kafkalab.engine.telemetry.runs import KILLED_STATUS
 
 CRASH_LOOP_EXITS: Final = 2
 CRASH_LOOP_MS: Final = 60_000

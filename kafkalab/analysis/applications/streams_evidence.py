@@ -4,9 +4,9 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Final
 
+from kafkalab.analysis.telemetry.drops import DroppedRecord, Drops
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.client_reports import STREAMS_ENTRIES_MAX, StreamsReport, SubtopologyDrops, SubtopologyItem
-from kafkalab.engine.telemetry.drops import DroppedRecord, Drops
-from kafkalab.engine.telemetry.evidence import RecordPosition
 
 RECORDS_MAX: Final = 200
 """How many dropped records are listed for each reason. Each is repeated in every update of the summary."""

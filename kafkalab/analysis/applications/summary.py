@@ -15,8 +15,7 @@ from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.tool_names import is_tool_name
 from kafkalab.analysis.applications.wording import summary_lines
 from kafkalab.analysis.guesses import without_guesses
-from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.telemetry.applications import (
+from kafkalab.analysis.telemetry.applications import (
     ApplicationSummary,
     ConsumerSummary,
     ErrorCounts,
@@ -27,10 +26,11 @@ from kafkalab.engine.telemetry.applications import (
     TopicReads,
     TopicWrites,
 )
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSample
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, StackSample
+from kafkalab.analysis.telemetry.runs import Run, RunKey, Stream
+from kafkalab.engine.capture.packing import CapturedConnection
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.engine.telemetry.levels import TopicKey
-from kafkalab.engine.telemetry.runs import Run, RunKey, Stream
 from kafkalab.engine.telemetry.view import LevelView
 
 PARTITIONS_REPORTED_MAX: Final = 64

@@ -34,11 +34,11 @@ from kafkalab.analysis.applications.stoppages import StoppageJudge
 from kafkalab.analysis.applications.summary import summarize
 from kafkalab.analysis.applications.suspects import Suspects
 from kafkalab.analysis.fetch_groups import NO_GROUP
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.evidence import StackSampled
 from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications.owners import is_process_alive
-from kafkalab.engine.telemetry.applications import ApplicationSummary, LedgerUpdate
-from kafkalab.engine.telemetry.evidence import StackSampled
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel, TransactionKey
 from kafkalab.engine.telemetry.ring import ClosingCause
 from kafkalab.engine.telemetry.view import LevelView

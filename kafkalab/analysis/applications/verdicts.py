@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Rhythm, Wait
+from kafkalab.analysis.telemetry.applications import Status
+from kafkalab.analysis.telemetry.group_statuses import GroupCondition
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import Status
-from kafkalab.engine.telemetry.group_statuses import GroupCondition
 
 _BY_URGENCY: Final[Sequence[Status | GroupCondition]] = (
     "failing",

@@ -11,11 +11,11 @@ from kafkalab.analysis.applications.progress import Role
 from kafkalab.analysis.applications.state import SETUP_APIS, Application, GroupSession, Instance, Progress, Reading, WaitedFor, Work
 from kafkalab.analysis.drop_reasons import reason_words
 from kafkalab.analysis.streams_runs import run_started_ms
+from kafkalab.analysis.telemetry.applications import TopicWrites
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.telemetry.applications import TopicWrites
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_streams_topic
 
 LINES_PER_SECTION_MAX: Final = 4

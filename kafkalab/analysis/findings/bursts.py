@@ -9,8 +9,8 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import seconds
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.findings import RequestId
 
 
 def counted(count: int, *, is_exact: bool) -> str:

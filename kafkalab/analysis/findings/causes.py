@@ -11,11 +11,11 @@ from kafkalab.analysis.findings.skipped import combined, with_skipped_words
 from kafkalab.analysis.findings.suspects import CHECK_IF_BLOCKED
 from kafkalab.analysis.guesses import without_guesses
 from kafkalab.analysis.proof import cause_sentence
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import ExceptionSummary
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 SYMPTOM_DELAY_MS: Final = 15_000
 """One problem can be treated as a symptom of another only if they occur at most this far apart."""

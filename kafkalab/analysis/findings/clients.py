@@ -2,8 +2,8 @@
 
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import fallback_name, family_of, is_custom_client_id
 
 

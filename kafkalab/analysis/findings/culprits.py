@@ -13,9 +13,9 @@ from kafkalab.analysis.applications.links import OpenRecords, includes
 from kafkalab.analysis.applications.state import Instance, Reading, Suspect
 from kafkalab.analysis.applications.verdicts import NOT_PROOF
 from kafkalab.analysis.proof import ALREADY_COMMITTED, MAY_BE_CAUSE, proven_record
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition
 from kafkalab.common.texts import joined
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, RecordPosition
 from kafkalab.engine.telemetry.identity import part_name
 
 

@@ -15,11 +15,11 @@ from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.skipped import were_read_again
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId, Severity, SkippedRecords
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import OffsetRange
-from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity, SkippedRecords
 
 EVERY_API: Final = tuple(API_SPECS)
 PROOFS_MAX: Final = 8

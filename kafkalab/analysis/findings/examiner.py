@@ -16,12 +16,12 @@ from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
 from kafkalab.analysis.findings.timestamps import with_times
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.ranking import ranked_findings
-from kafkalab.engine.telemetry.applications import ApplicationSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
-from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 _log = logging.getLogger(__name__)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection
 from typing import Final
 
 from kafkalab.analysis.applications.state import Application, Instance
-from kafkalab.engine.telemetry.findings import Finding, RequestId
+from kafkalab.analysis.telemetry.findings import Finding, RequestId
 
 INSTANCES_MAX: Final = 16
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
+from kafkalab.analysis.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
 
 
 class LedgerGrowth:

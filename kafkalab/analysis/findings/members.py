@@ -10,10 +10,10 @@ from typing import Final
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 
 EPOCH_HEARTBEATS: Final[Mapping[int, str]] = {ApiKey.CONSUMER_GROUP_HEARTBEAT: "consumer", ApiKey.STREAMS_GROUP_HEARTBEAT: "streams"}

@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
 from kafkalab.analysis.findings.libraries import DOTNET, KAFKA_GO, LIBRDKAFKA, SARAMA, library_named
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.common.texts import translatable
 from kafkalab.engine.record.partitioner import partition_of
-from kafkalab.engine.telemetry.applications import ApplicationSummary
 
 MURMUR2: Final = "murmur2"
 CRC32: Final = "CRC32"

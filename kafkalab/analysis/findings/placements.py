@@ -9,7 +9,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.partitioners import HASHES
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.levels import TopicLevel
 
 KEYS_MAX: Final = 5_000

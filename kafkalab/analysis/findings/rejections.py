@@ -9,10 +9,10 @@ from kafkalab.analysis.error_catalog import MEMBERSHIP_ERRORS, is_expected, is_r
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.engine.broker.response_errors import FoundError, find_errors
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.requests import ERRORS_KEPT_MAX, TEXT_KEPT_MAX
 from kafkalab.engine.telemetry.ring import Delivery
 

@@ -6,8 +6,8 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.analysis.ledger import spans
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRange, SkippedRecords
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
 
 if TYPE_CHECKING:
     from kafkalab.analysis.findings.view import ClusterMirror

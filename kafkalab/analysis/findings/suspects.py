@@ -14,9 +14,9 @@ from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.proof import how_to_prove
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRange
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
-from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.frameworks import connector_of
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 

@@ -4,19 +4,19 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.drops import DroppedRecord, Drops
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRecords
+from kafkalab.analysis.telemetry.ledger import LedgerEntriesLevel, LedgerEntry, LedgerStep
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.engine.telemetry import ledger_reports as reports
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, LedgerUpdate
 from kafkalab.engine.telemetry.client_reports import StreamsReport
-from kafkalab.engine.telemetry.drops import DroppedRecord, Drops
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import ExceptionSummary
-from kafkalab.engine.telemetry.findings import Finding, SkippedRecords
-from kafkalab.engine.telemetry.ledger import LedgerEntriesLevel, LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.engine.telemetry.share import InFlightLevel, Setback
 
 TIMESTAMP_FIELDS: Final[Mapping[type, tuple[str, ...]]] = {

@@ -19,17 +19,17 @@ from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.schema_catalog import SchemaCatalog
 from kafkalab.analysis.steady_time import SteadyTime
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.findings import RequestId
+from kafkalab.analysis.telemetry.runs import OutputPrinted
 from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import CLOSED, CapturedConnection
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.identity import fallback_name
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX, GivenError
-from kafkalab.engine.telemetry.runs import OutputPrinted
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 from kafkalab.engine.telemetry.view import LevelChanges, LevelView
 

@@ -16,8 +16,8 @@ from kafkalab.analysis.ledger.sent import DecodingAllowance
 from kafkalab.analysis.ledger.statement import TopicLedger
 from kafkalab.analysis.ledger.totals import TopicTotals, Writer
 from kafkalab.analysis.ledger.writes import PartitionWrites
-from kafkalab.engine.telemetry.applications import FinalTotals
-from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerEntry, LedgerKey, LedgerLevel, RecordsLost
+from kafkalab.analysis.telemetry.applications import FinalTotals
+from kafkalab.analysis.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerEntry, LedgerKey, LedgerLevel, RecordsLost
 from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LogPlace, NodeReport, Rejection, WrittenRuns
 from kafkalab.engine.telemetry.ring import FetchMatch
 

@@ -8,7 +8,7 @@ that end offset (KIP-101).
 import sys
 from typing import Final
 
-from kafkalab.engine.telemetry.ledger import LedgerStep
+from kafkalab.analysis.telemetry.ledger import LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import LeaderBounds
 
 OPEN_END: Final = sys.maxsize

@@ -9,7 +9,7 @@ from kafkalab.analysis.ledger.lineage import Lineage
 from kafkalab.analysis.ledger.passages import GroupPassage, application_of
 from kafkalab.analysis.ledger.spans import without
 from kafkalab.analysis.ledger.totals import EMPTY_SHARE, GroupShare
-from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerKind, LedgerLimit, LedgerStep
+from kafkalab.analysis.telemetry.ledger import LedgerCause, LedgerEntry, LedgerKind, LedgerLimit, LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace
 
 RANGES_MAX: Final = 256

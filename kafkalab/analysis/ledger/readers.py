@@ -10,7 +10,7 @@ from kafkalab.analysis.ledger.matching import Matcher
 from kafkalab.analysis.ledger.passages import GroupPassage, Visit, VisitLog
 from kafkalab.analysis.ledger.progress import GroupProgress, Markers
 from kafkalab.analysis.ledger.totals import TopicTotals
-from kafkalab.engine.telemetry.ledger import LedgerEntry
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset, LogPlace
 
 GROUPS_MAX: Final = 128

@@ -7,9 +7,7 @@ from operator import attrgetter
 from typing import Any, Self
 
 from kafkalab.analysis.ledger.totals import WRITE_COUNTS, Writer
-from kafkalab.common.texts import one_line
-from kafkalab.engine.telemetry.identity import applications_named, plain_name
-from kafkalab.engine.telemetry.ledger import (
+from kafkalab.analysis.telemetry.ledger import (
     GROUP_KINDS,
     GroupCounts,
     LedgerEntry,
@@ -17,6 +15,8 @@ from kafkalab.engine.telemetry.ledger import (
     ProducerCounts,
     is_lower_bound,
 )
+from kafkalab.common.texts import one_line
+from kafkalab.engine.telemetry.identity import applications_named, plain_name
 
 _Acknowledged = tuple[int, Writer, int, int]
 """A range of acknowledged records, as (partition, producer, start offset, end offset)."""

@@ -6,8 +6,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.identity import recorded_name
-from kafkalab.engine.telemetry.ledger import (
+from kafkalab.analysis.telemetry.ledger import (
     PRODUCER_KINDS,
     GroupCounts,
     GroupFetches,
@@ -16,6 +15,7 @@ from kafkalab.engine.telemetry.ledger import (
     LedgerLimit,
     ProducerCounts,
 )
+from kafkalab.engine.telemetry.identity import recorded_name
 from kafkalab.engine.telemetry.ledger_reports import Attempt, Rejection, WrittenRuns
 
 WRITE_COUNTS: Final = ("acknowledged", *PRODUCER_KINDS, "rejected")

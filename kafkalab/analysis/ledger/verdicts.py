@@ -9,7 +9,7 @@ from typing import NamedTuple
 from kafkalab.analysis.ledger.lineage import Lineage
 from kafkalab.analysis.ledger.retries import Copy, FailedRun
 from kafkalab.analysis.ledger.totals import Writer
-from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerKind, LedgerStep
+from kafkalab.analysis.telemetry.ledger import LedgerEntry, LedgerKind, LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate
 
 

@@ -13,7 +13,7 @@ from kafkalab.analysis.ledger.retries import FailedRun, Retries
 from kafkalab.analysis.ledger.spans import Spans, without
 from kafkalab.analysis.ledger.totals import KEYLESS_IN_DOUBT, UNEXPLAINED, TopicTotals, Writer
 from kafkalab.analysis.ledger.verdicts import joined, judge
-from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerStep
+from kafkalab.analysis.telemetry.ledger import LedgerCause, LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import LogPlace, Rejection, WrittenRuns
 
 CLOCK_TOLERANCE_MS: Final = 1.0

@@ -9,7 +9,7 @@ from kafkalab.analysis.output.frames import Frame, dotnet_frame, java_frame, nod
 from kafkalab.analysis.output.headings import Heading, find_heading, parse_heading
 from kafkalab.analysis.output.log_lines import indentation, starts_entry
 from kafkalab.analysis.output.trace import FRAMES_MAX, Cause, Step, Trace
-from kafkalab.engine.telemetry.evidence import Language
+from kafkalab.analysis.telemetry.evidence import Language
 
 _CAUSED_BY: Final = re.compile(r"[Cc]aused by: (?:<#\w++> )?")
 _OMITTED_FRAMES: Final = re.compile(r"\.\.\. ?\d++ |\.\.\.$")

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.evidence import OffsetRange
 
 RANGES_MAX: Final = 50
 ANNOUNCEMENT: Final = re.compile(r"Records discarded: |Backoff .{1,300}? exhausted for ")

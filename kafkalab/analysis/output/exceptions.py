@@ -8,8 +8,8 @@ from kafkalab.analysis.output.start_failures import StartFailureReader
 from kafkalab.analysis.output.structured import exception_in_entry
 from kafkalab.analysis.output.text_reader import Found as Found
 from kafkalab.analysis.output.text_reader import TextReader
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 _SOURCES_MAX: Final = 32
 _SILENCE_MS: Final = 1_000

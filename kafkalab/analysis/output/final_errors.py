@@ -10,8 +10,8 @@ from kafkalab.analysis.output.frames import FRAME_LENGTH_MAX
 from kafkalab.analysis.output.log_lines import reports_failure, starts_entry
 from kafkalab.analysis.output.runtime_warnings import is_runtime_warning
 from kafkalab.analysis.output.text_reader import Found
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 LINES_MAX: Final = 100
 """How many of the last lines are needed."""

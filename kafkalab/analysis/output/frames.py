@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from urllib.parse import unquote
 
 from kafkalab.analysis.output import libraries
-from kafkalab.engine.telemetry.evidence import CodeLocation, Language, PrintedException
+from kafkalab.analysis.telemetry.evidence import CodeLocation, Language, PrintedException
 
 FRAME_LENGTH_MAX: Final = 2_000
 """A longer line is not a frame."""

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.log_lines import starts_entry
-from kafkalab.engine.telemetry.evidence import Language
+from kafkalab.analysis.telemetry.evidence import Language
 
 _UNCAUGHT: Final = re.compile(r'Exception in thread "([^"]*+)" |Unhandled [eE]xception[.:] |Uncaught ')
 _INTRODUCTION: Final = re.compile(rf"{_UNCAUGHT.pattern}|[Cc]aused by: |---> ")

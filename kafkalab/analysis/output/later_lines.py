@@ -6,8 +6,8 @@ from typing import Final
 
 from kafkalab.analysis.output.build_reports import is_tool_line
 from kafkalab.analysis.output.runtime_warnings import is_runtime_warning
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 STREAM_SKEW_MS: Final = 50
 """Two streams are read separately, so lines that are closer than this have no known order."""

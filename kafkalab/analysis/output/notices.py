@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.evidence import PrintedException
 
 _TYPE: Final = "librdkafka"
 _UNFLUSHED: Final = re.compile(

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 _TOPIC: Final = r"[A-Za-z0-9._-]{1,260}+"
 _START: Final = r"(?<![\w.-])"

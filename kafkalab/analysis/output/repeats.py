@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 REPEATS_MIN: Final = 3
 RECENT_MS: Final = 3_000

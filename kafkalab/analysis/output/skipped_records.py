@@ -3,8 +3,8 @@
 import re
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry import drops
-from kafkalab.engine.telemetry.drops import DroppedRecord, DroppingOperation, ExpiredWindow
+from kafkalab.analysis.telemetry import drops
+from kafkalab.analysis.telemetry.drops import DroppedRecord, DroppingOperation, ExpiredWindow
 
 _REASONS: Final = {
     "for expired window": drops.EXPIRED_WINDOW,

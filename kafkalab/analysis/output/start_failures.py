@@ -5,7 +5,7 @@ from typing import Final
 from kafkalab.analysis.output.log_lines import starts_entry
 from kafkalab.analysis.output.text_reader import Found
 from kafkalab.analysis.output.trace import MESSAGE_LENGTH_MAX, TraceText, shortened
-from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.evidence import PrintedException
 
 _HEADING: Final = "APPLICATION FAILED TO START"
 _DESCRIPTION: Final = "Description:"

@@ -11,7 +11,7 @@ from kafkalab.analysis.output.positions import is_about_other_offset, only_posit
 from kafkalab.analysis.output.python_traces import is_lazy_import_note
 from kafkalab.analysis.output.text_reader import read_text
 from kafkalab.analysis.output.trace import MESSAGE_LENGTH_MAX, TYPE_LENGTH_MAX, Cause, shortened
-from kafkalab.engine.telemetry.evidence import CodeLocation, Language, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.evidence import CodeLocation, Language, PrintedException, RecordPosition
 
 _OBJECTS_MAX: Final = 100
 _STACKS_MAX: Final = 8

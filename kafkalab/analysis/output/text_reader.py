@@ -10,7 +10,7 @@ from kafkalab.analysis.output.at_traces import DotnetTrace, JavaTrace, NodeTrace
 from kafkalab.analysis.output.frames import FRAME_LENGTH_MAX
 from kafkalab.analysis.output.log_lines import Prefix
 from kafkalab.analysis.output.trace import Step, Trace, shortened
-from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.evidence import PrintedException
 
 _LINE_LENGTH_MAX: Final = 4_000
 _HEADING_LINES_MAX: Final = 60

@@ -12,7 +12,7 @@ from kafkalab.analysis.output.discards import discarded_in
 from kafkalab.analysis.output.frames import Frame, is_own_line, own_location
 from kafkalab.analysis.output.log_lines import reports_failure
 from kafkalab.analysis.output.positions import only_position, positions_in
-from kafkalab.engine.telemetry.evidence import Language, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.evidence import Language, PrintedException, RecordPosition
 
 TYPE_LENGTH_MAX: Final = 200
 MESSAGE_LENGTH_MAX: Final = 1_000

@@ -6,19 +6,19 @@ from typing import Any, Final
 
 from msgspec import NODEFAULT, inspect
 
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
+from kafkalab.analysis.telemetry.exited_members import MemberRemovalKey
+from kafkalab.analysis.telemetry.findings import FindingsKey
+from kafkalab.analysis.telemetry.group_statuses import GroupStatusKey
+from kafkalab.analysis.telemetry.java import JavaProgramKey
+from kafkalab.analysis.telemetry.ledger import FetchMatchesKey, LedgerEntriesKey, LedgerKey
+from kafkalab.analysis.telemetry.runs import RunKey
+from kafkalab.analysis.telemetry.schema_registry import SchemaRegistryKey
+from kafkalab.analysis.telemetry.stepping import SteppingKey
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.engine.telemetry import levels
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
-from kafkalab.engine.telemetry.exited_members import MemberRemovalKey
-from kafkalab.engine.telemetry.findings import FindingsKey
-from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
-from kafkalab.engine.telemetry.java import JavaProgramKey
 from kafkalab.engine.telemetry.keys import LevelKey
-from kafkalab.engine.telemetry.ledger import FetchMatchesKey, LedgerEntriesKey, LedgerKey
-from kafkalab.engine.telemetry.runs import RunKey
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
-from kafkalab.engine.telemetry.stepping import SteppingKey
 
 Layouts = Mapping[str, Sequence[str]]
 """The ordered field names of each class."""

@@ -10,6 +10,11 @@ from typing import Final
 
 from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.analysis.requests.row import Row, RowOrigin
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.recorded import FailureNoted
+from kafkalab.analysis.telemetry.runs import OutputPrinted, Run
 from kafkalab.common.texts import Translatable
 from kafkalab.engine.capture.frames import SIZE_BYTES, Gap, KeptFrame
 from kafkalab.engine.capture.keeping import FETCHES
@@ -18,16 +23,11 @@ from kafkalab.engine.capture.spans import all_spans
 from kafkalab.engine.faults.held_fields import RECORD_FIELD
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, read_header
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import HeldKey
-from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.ring import IDLE_KIND, RowChunk
 from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, RuleHit
-from kafkalab.engine.telemetry.runs import OutputPrinted, Run
 from kafkalab.engine.telemetry.zookeeper import ZnodeKey, ZnodeLevel
 
 LEFT_OUT: Final = "…"

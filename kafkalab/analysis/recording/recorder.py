@@ -14,10 +14,10 @@ from kafkalab.analysis.recording.about import About
 from kafkalab.analysis.recording.file import RecordingError
 from kafkalab.analysis.recording.growing_file import GrowingFile
 from kafkalab.analysis.recording.recording import Recording
+from kafkalab.analysis.telemetry.recorded import FailureNoted
 from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
-from kafkalab.engine.telemetry.recorded import FailureNoted
 
 _log = logging.getLogger("kafkalab.recording")
 """Deliberately not a child of the engine's logger, because the simulator and the scenarios silence that logger."""

@@ -4,14 +4,14 @@ from typing import Final
 
 from kafkalab.analysis.masking import masked
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.findings import FindingsKey
+from kafkalab.analysis.telemetry.java import JavaProgramKey, JavaStateChanged
+from kafkalab.analysis.telemetry.recorded import FailureNoted
+from kafkalab.analysis.telemetry.runs import OutputPrinted, RunKey
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
-from kafkalab.engine.telemetry.findings import FindingsKey
-from kafkalab.engine.telemetry.java import JavaProgramKey, JavaStateChanged
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.recorded import FailureNoted
-from kafkalab.engine.telemetry.runs import OutputPrinted, RunKey
 
 _EVENTS: Final = (OutputPrinted, ExceptionPrinted, StackSampled, FailureNoted, JavaStateChanged)
 _KEYS: Final = (ApplicationKey, FindingsKey, RunKey, JavaProgramKey)

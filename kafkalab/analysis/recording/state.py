@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from typing import Final, cast
 
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade, NodeRemoved, NodeSighted
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeRemoved, NodeSighted
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.zookeeper import EnsembleLeaderElected
 
 _STATE_EVENTS: Final = frozenset(

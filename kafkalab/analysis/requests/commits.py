@@ -14,7 +14,7 @@ from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 
 if TYPE_CHECKING:
-    from kafkalab.engine.telemetry.findings import RequestId
+    from kafkalab.analysis.telemetry.findings import RequestId
 
 COMMIT_APIS: Final = frozenset({*apis_with(ApiRole.COMMIT, ApiRole.ACKNOWLEDGE), ApiKey.SHARE_FETCH})
 _BY_TIME: Final = attrgetter("at_ms")

@@ -7,9 +7,9 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.requests.partitions import PartitionFacts, partitions_of
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 
 TIMESTAMP_TOLERANCE_MS: Final = 1_000.0
 """The tolerance for matching timestamps. It is needed because the ledger and the request capture read the clock at different stages of

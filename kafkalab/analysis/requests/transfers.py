@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
-    from kafkalab.engine.telemetry.findings import RequestId
+    from kafkalab.analysis.telemetry.findings import RequestId
 
 
 class Content(NamedTuple):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.stacks.threads import Activity, Role, ThreadSample
-from kafkalab.engine.telemetry.evidence import CodeLocation, StackSample
+from kafkalab.analysis.telemetry.evidence import CodeLocation, StackSample
 
 _ENTRY_FUNCTIONS: Final = ("main", "run")
 

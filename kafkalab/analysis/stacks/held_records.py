@@ -7,7 +7,7 @@ from kafkalab.analysis.stacks.bindings import current_binding, loaded_names, par
 from kafkalab.analysis.stacks.data_flow import Work, work_of
 from kafkalab.analysis.stacks.python_code import Statement
 from kafkalab.analysis.stacks.python_frames import PythonFrame, is_in_poll
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 
 class _Claim(NamedTuple):

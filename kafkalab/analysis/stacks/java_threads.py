@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.analysis.output.frames import Frame, is_own_line, java_frame, own_location
 from kafkalab.analysis.stacks.threads import Activity, Role, ThreadSample, stack_text
-from kafkalab.engine.telemetry.evidence import CodeLocation
+from kafkalab.analysis.telemetry.evidence import CodeLocation
 
 _HEADING: Final = re.compile(r'"(?P<name>.*)" #(?P<number>\d+) ')
 _VIRTUAL_HEADING: Final = re.compile(r'#(?P<number>\d+) "(?P<name>.*)" virtual\b')

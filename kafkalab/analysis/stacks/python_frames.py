@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.frames import Frame, is_own_line
 from kafkalab.analysis.stacks.python_code import POLL_NAMES, Statement
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 _CONSUMER_MODULES: Final = ("kafka.consumer", "aiokafka.consumer", "confluent_kafka")
 _POLL_FUNCTIONS: Final = POLL_NAMES | {"__next__", "__anext__", "__aiter__"}

@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 
 STALL_KINDS: Final = frozenset({"no-progress", "max-poll-interval", "never-fetched"})
 SUSPICION_S: Final = 10.0

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from enum import IntEnum, auto
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import CodeLocation, RecordPosition
+from kafkalab.analysis.telemetry.evidence import CodeLocation, RecordPosition
 
 TEXT_LINES_MAX: Final = 120
 TEXT_LINE_LENGTH_MAX: Final = 300

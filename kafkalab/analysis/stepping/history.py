@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.analysis.output.log_formats import parse_log_line
+from kafkalab.analysis.telemetry.evidence import PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.stepping import Step, StepFact, SteppedRecord
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
-from kafkalab.engine.telemetry.stepping import Step, StepFact, SteppedRecord
 
 STEPS_MAX: Final = 200
 FACTS_MAX: Final = 50

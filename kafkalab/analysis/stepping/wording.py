@@ -5,8 +5,8 @@ from typing import Final
 
 from kafkalab.analysis.proof import place_of
 from kafkalab.analysis.run_states import EXITED_WITH
+from kafkalab.analysis.telemetry.stepping import Step, StepFact
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.stepping import Step, StepFact
 
 SHARE_REFUSAL: Final = translatable("{app} reads in share group {group}, which cannot be stepped: the broker decides who gets a record.")
 _ABORTED: Final = translatable("transaction aborted")

@@ -5,20 +5,20 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.ledger.passages import RUN_MS_MAX, GroupPassage, Passage, Visit
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.drops import DROPPED_RECORDS
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.analysis.trace.failures import with_failures, without_stale_failures
 from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.outcome import outcome_of
 from kafkalab.analysis.trace.resets import Resets, is_skipped
 from kafkalab.analysis.trace.results import OWN_WRITER, ReaderState, Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.analysis.trace.wording import SKIPPED_BY_RESET
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.drops import DROPPED_RECORDS
-from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, GroupKey, GroupOffsetKey, TopicKey
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.view import LevelView
 
 MESSAGE_LENGTH_MAX: Final = 120

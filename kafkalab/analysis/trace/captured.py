@@ -12,11 +12,11 @@ from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.sent_records import appends_of
 from kafkalab.analysis.requests.topic_capture import transfers_in
 from kafkalab.analysis.requests.transfers import Commit, Read, Transfers
+from kafkalab.analysis.telemetry.findings import RequestId
+from kafkalab.analysis.telemetry.ledger import LedgerEntriesKey, LedgerEntry, LedgerKey, LedgerLevel
 from kafkalab.analysis.trace.resets import Resets
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import RequestId
-from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntry, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.view import LevelView
 
 

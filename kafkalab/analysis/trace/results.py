@@ -3,7 +3,7 @@
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
-from kafkalab.engine.telemetry.applications import Status
+from kafkalab.analysis.telemetry.applications import Status
 
 RECORDS_DEFAULT: Final = 500
 RECORDS_MAX: Final = 10_000

@@ -4,9 +4,9 @@ from typing import Final
 
 from kafkalab.analysis.drop_reasons import reason_words
 from kafkalab.analysis.proof import MAY_HAVE_CAUSED
+from kafkalab.analysis.telemetry.drops import EXPIRED_WINDOW
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.common.texts import counted, joined, one_line, translatable
-from kafkalab.engine.telemetry.drops import EXPIRED_WINDOW
 
 SKIPPED_BY_RESET: Final = translatable("Skipped by an offset reset")
 _STATES: Final = {

@@ -8,13 +8,13 @@ from math import inf
 from typing import Final
 
 from kafkalab.analysis.requests.sent_records import ProduceMark
+from kafkalab.analysis.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.analysis.why.chain import ChainStep, Thing
 from kafkalab.analysis.why.errors import trace_removal
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults
 from kafkalab.analysis.why.tracer import SAME_COMMIT_TOLERANCE_MS, Tracer
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.identity import is_default_client_id
-from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.rules import Effect, RuleHit
 from kafkalab.engine.telemetry.voice import Voice
 

@@ -4,9 +4,9 @@ from collections.abc import Collection
 from math import inf
 from typing import Final
 
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 
 CLIENTS: Final = -1
 """A pseudo node id that stands for all clients when used as the source or target of a network link."""

@@ -6,6 +6,7 @@ from itertools import groupby
 from math import inf
 from typing import Final
 
+from kafkalab.analysis.telemetry.ledger import RecordsLost
 from kafkalab.analysis.why.chain import Chain, ChainStep, Thing
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults, obstacles
 from kafkalab.analysis.why.history import EventHistory
@@ -18,7 +19,6 @@ from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
 from kafkalab.engine.telemetry.voice import Voice

@@ -3,9 +3,9 @@
 import logging
 from typing import Final
 
+from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 HANDSHAKE_CAUSES: Final[dict[str, str]] = {

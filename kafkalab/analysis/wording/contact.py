@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 _PRESENCES: Final = {"in_service": translatable("online"), "fenced": translatable("fenced"), "unreached": translatable("unreachable")}

@@ -3,9 +3,9 @@
 import logging
 from typing import Final
 
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.common.texts import counted
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words

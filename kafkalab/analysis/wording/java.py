@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from kafkalab.analysis.telemetry.java import JavaState, JavaStateChanged
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaState, JavaStateChanged
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 _TEXTS: Final = {

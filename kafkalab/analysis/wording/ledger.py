@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.ledger import RecordsLost
+from kafkalab.analysis.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 

@@ -3,11 +3,11 @@
 import logging
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved
+from kafkalab.analysis.telemetry.sleep import ClockSetBack, ComputerSlept
+from kafkalab.analysis.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.elections import ElectionTimerChanged, VoteCounted, VotesRequested
-from kafkalab.engine.telemetry.membership import NodeRemoved
-from kafkalab.engine.telemetry.sleep import ClockSetBack, ComputerSlept
-from kafkalab.engine.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.recorded import CommandExited, CommandGiven, FailureNoted, ScenarioEnded, ScenarioStepped
+from kafkalab.analysis.telemetry.recorded import CommandExited, CommandGiven, FailureNoted, ScenarioEnded, ScenarioStepped
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 

@@ -3,9 +3,9 @@
 import logging
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.runs import KILL_NOTICES, OutputPrinted, RunStateChanged
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
-from kafkalab.engine.telemetry.runs import KILL_NOTICES, OutputPrinted, RunStateChanged
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 _STATES: Final = {

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.stepping import StepDelivered
+from kafkalab.analysis.telemetry.stepping import StepDelivered
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 

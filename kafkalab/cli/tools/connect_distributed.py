@@ -4,6 +4,7 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cli.tools.frame.call import ToolCall
 from kafkalab.cli.tools.frame.command import ToolCommand, report_message
 from kafkalab.cli.tools.frame.errors import ToolError, UsageError
@@ -12,7 +13,6 @@ from kafkalab.cli.tools.server_start import DAEMON
 from kafkalab.common.endpoints import LOCALHOST, LOOPBACK
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import properties_text, read_properties
-from kafkalab.engine.telemetry.java import JavaKind
 
 
 def worker_command(mode: str, words: str, example: str) -> ToolCommand:

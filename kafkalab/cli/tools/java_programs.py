@@ -7,12 +7,12 @@ from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cli.tools.frame.call import ToolCall
 from kafkalab.cli.tools.frame.errors import ToolError
 from kafkalab.cli.tools.frame.options import Option
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.terminal_output import unescaped
-from kafkalab.engine.telemetry.java import JavaKind
 
 if TYPE_CHECKING:
     from kafkalab.cluster.java.jars import PinnedJar

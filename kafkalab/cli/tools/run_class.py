@@ -3,13 +3,13 @@
 from collections.abc import Mapping
 from typing import Final
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cli.tools import launch
 from kafkalab.cli.tools.frame.call import ToolCall
 from kafkalab.cli.tools.frame.command import ToolCommand, report_message
 from kafkalab.cli.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.cli.tools.frame.options import Option
 from kafkalab.cli.tools.java_programs import JAR_OPTIONS, run_java
-from kafkalab.engine.telemetry.java import JavaKind
 
 CLASSES: Final[Mapping[str, str]] = {
     "AclCommand": "acls",

@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved, NodeSighted, Presence
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.common.endpoints import address_text
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import QuorumKey
-from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted, Presence
 from kafkalab.engine.telemetry.view import LevelView
 
 _NOT_LISTED: Final = translatable("Replicas are assigned to this broker, but the cluster does not list the broker as online.")

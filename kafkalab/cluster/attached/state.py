@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade
 from kafkalab.client.metadata import ClusterMetadata, TopicMetadata
 from kafkalab.cluster.attached.controller import QuorumReadings
 from kafkalab.cluster.attached.coordinators import GroupReadings
@@ -22,7 +23,6 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import PartitionKey, ReplicaKey, ReplicaLevel, TopicKey, TopicLevel
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 
 PORTION: Final = 6_000
 """About the most gauges of topics, partitions and replicas that are published at once."""

@@ -12,12 +12,12 @@ from kafkalab.analysis.applications.polled.sampling import GroupSample, Partitio
 from kafkalab.analysis.applications.polled.state import Position
 from kafkalab.analysis.applications.polled.watch import GroupWatch
 from kafkalab.analysis.applications.tool_names import is_tool_name
+from kafkalab.analysis.telemetry.group_statuses import GroupStatusKey
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.attached.rounds import Round
 from kafkalab.cluster.attached.waiting_records import RecordFinder
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, PartitionKey, ReplicaLevel, TopicKey
 from kafkalab.engine.telemetry.view import LevelView

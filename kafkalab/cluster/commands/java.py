@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated, Final
 
+from kafkalab.analysis.telemetry.java import JavaKind, JavaProgram, JavaState
 from kafkalab.cluster.arguments import check_types, setting_text
 from kafkalab.cluster.command import STOP_TIMEOUT_S, Settings, command
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaState
 
 if TYPE_CHECKING:
     from kafkalab.cluster.admin import AdminClient

@@ -9,9 +9,9 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 
 if TYPE_CHECKING:
+    from kafkalab.analysis.telemetry.runs import Run
     from kafkalab.cluster.runs.book import RunBook
     from kafkalab.cluster.runs.reports import RunAction
-    from kafkalab.engine.telemetry.runs import Run
 
 TIMEOUT_S: Final = 30.0
 

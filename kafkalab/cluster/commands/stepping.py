@@ -3,13 +3,13 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final, Protocol
 
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.stepping import Step, Steps
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import command
 from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, exact_name
-from kafkalab.engine.telemetry.stepping import Step, Steps
 
 if TYPE_CHECKING:
     from kafkalab.cluster.watchers.findings import FindingsWatch

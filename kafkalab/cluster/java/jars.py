@@ -13,11 +13,11 @@ from typing import Final, NamedTuple
 
 import platformdirs
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.errors import HostError, JarsMissing
 from kafkalab.common.resources import resources_dir
 from kafkalab.common.texts import translatable
 from kafkalab.common.whole_file import whole_file
-from kafkalab.engine.telemetry.java import JavaKind
 
 KAFKA_MAJOR_MIN: Final = 4
 """The minimum Kafka major version. Kafka 4 is the first release with both Connect's ``/health`` endpoint and Log4j 2."""

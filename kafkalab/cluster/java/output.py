@@ -7,10 +7,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 
+from kafkalab.analysis.telemetry.java import JavaProgram, JavaState
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.reports import RunReport
-from kafkalab.engine.telemetry.java import JavaProgram, JavaState
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 
 
 class JavaOutput:

@@ -6,7 +6,7 @@ from typing import Final
 
 import platformdirs
 
-from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.analysis.telemetry.java import JavaKind
 
 MAIN_CLASSES: Final = {
     JavaKind.CONNECT: "org.apache.kafka.connect.cli.ConnectDistributed",

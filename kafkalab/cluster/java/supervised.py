@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import IO, Final
 
+from kafkalab.analysis.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.output import JavaOutput
 from kafkalab.cluster.java.rest import WorkerRest
@@ -18,7 +19,6 @@ from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.processes.process_tree import ProcessTree
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.properties import properties_text
-from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 
 LINE_BYTES_MAX: Final = 2_000
 LOOK_INTERVAL_S: Final = 0.2

@@ -9,6 +9,7 @@ from itertools import chain, count
 from pathlib import Path
 from typing import Final
 
+from kafkalab.analysis.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState, JavaStateChanged
 from kafkalab.client.security import ClusterAccess
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java import settings
@@ -27,7 +28,6 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import read_properties
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import JAVA_NAME_OPTION
-from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState, JavaStateChanged
 
 JAVA_PROGRAMS_MAX: Final = 16
 """The maximum number of Java processes. Each JVM uses about 150 MB of memory."""

@@ -14,6 +14,9 @@ from pathlib import Path
 from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.runs import OutputPrinted, Run
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.client.connection import preferred_version
 from kafkalab.client.login import ADMIN
@@ -78,13 +81,10 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.events import BrokersAbsent, Event
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Level, LevelKey
 from kafkalab.engine.telemetry.levels import TopicKey
-from kafkalab.engine.telemetry.runs import OutputPrinted, Run
 from kafkalab.engine.telemetry.voice import Voice
 
 if TYPE_CHECKING:

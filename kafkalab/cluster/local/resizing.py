@@ -4,6 +4,7 @@ import logging
 import time
 from collections.abc import Callable
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved
 from kafkalab.client.quorum import add_voter, describe_quorum, let_voters_change, remove_voter, unregister_controller
 from kafkalab.client.reassignments import THROTTLED_RATES
 from kafkalab.cluster.broker_removal import BrokerRemoval
@@ -25,7 +26,6 @@ from kafkalab.cluster.plan.layout import (
     without_node,
 )
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.zookeeper import ZnodeKey
 
 _log = logging.getLogger(__name__)

@@ -10,9 +10,9 @@ consume CPU time during the delay.
 from collections import deque
 from typing import Final
 
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.cluster.nodes.node_supervisor import wall_ms
 from kafkalab.engine.telemetry.hub import TelemetrySink
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 
 RECENT_MS: Final = 3_000.0
 LOST_MAX_MS: Final = 1_000.0

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.identity import applications_named
 
 

@@ -7,6 +7,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, get_args
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Status
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.ledger import LedgerAccess
@@ -15,9 +18,6 @@ from kafkalab.cluster.query import query
 from kafkalab.common.listing import Listing
 from kafkalab.common.texts import counted, joined, translatable
 from kafkalab.engine.server.applications.programs import NameClaims
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Status
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 if TYPE_CHECKING:
     from kafkalab.cluster.runs.book import RunBook

@@ -3,14 +3,14 @@
 from collections.abc import Collection
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.queries.requests import CapturedRequests, CaptureRefused
 from kafkalab.cluster.query import query
 from kafkalab.common.listing import Listing
 from kafkalab.common.texts import counted, translatable
 from kafkalab.engine.protocol.names import nearest
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 if TYPE_CHECKING:
     from kafkalab.analysis.requests.row import Row

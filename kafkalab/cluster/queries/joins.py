@@ -5,12 +5,12 @@ from typing import Final
 
 from kafkalab.analysis.joins.inputs import JoinClues, changelogs_of
 from kafkalab.analysis.joins.results import JoinReport
+from kafkalab.analysis.telemetry.applications import ApplicationKey
 from kafkalab.cluster.arguments import SHOWN_MAX, check_types
 from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.queries.traces import TraceQueries
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.frameworks import instance_of
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey, GroupOffsetKey, TopicKey
 from kafkalab.engine.telemetry.streams import StreamsFacts

@@ -4,12 +4,12 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from kafkalab.analysis.ledger.statement import TopicLedger
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.findings import ClientFindings
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import translatable
 from kafkalab.engine.server.applications.container_names import container_aliases
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 
 if TYPE_CHECKING:
     from kafkalab.analysis.why.chain import Chain

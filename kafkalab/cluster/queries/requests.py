@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.queries.application_names import summaries_named
@@ -15,7 +16,6 @@ from kafkalab.engine.protocol.names import UnknownName, api_named
 from kafkalab.engine.server.applications.container_names import container_aliases
 from kafkalab.engine.server.applications.programs import NameClaims
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RequestRing, RingUpdate
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 if TYPE_CHECKING:
     from kafkalab.analysis.requests.row import Row

@@ -3,10 +3,10 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.query import query
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 
 if TYPE_CHECKING:
     from kafkalab.cluster.runs.book import RunBook

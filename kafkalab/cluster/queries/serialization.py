@@ -20,6 +20,9 @@ import msgspec
 from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.analysis.why.chain import Chain
 from kafkalab.cluster.command import Command, Settings
@@ -29,10 +32,7 @@ from kafkalab.common.listing import Listing
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.engine.telemetry.rules import RuleState
-from kafkalab.engine.telemetry.runs import Run
 
 _DEFERRED_TYPES: Final = {cls.__name__: cls for cls in (Cells, Chain, Row)}
 """The types that query modules import only under ``TYPE_CHECKING``, to keep the app's startup fast."""

@@ -1,10 +1,10 @@
 """The cluster method that returns the steps of an application."""
 
+from kafkalab.analysis.telemetry.stepping import Steps
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.commands.stepping import SteppingCommands
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.query import query
-from kafkalab.engine.telemetry.stepping import Steps
 
 
 class SteppingQueries(SteppingCommands):

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Protocol
 
 from kafkalab.analysis.dead_letters import Origin
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.analysis.trace.results import RECORDS_DEFAULT, RECORDS_MAX, VALUE_LENGTH_MAX, Trace, TracedRecord, TraceSubject
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
@@ -13,7 +14,6 @@ from kafkalab.cluster.queries.requests import CaptureRefused
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 
 if TYPE_CHECKING:
     from kafkalab.engine.record.batch import Record

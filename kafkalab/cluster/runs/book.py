@@ -9,15 +9,15 @@ from dataclasses import dataclass, field, replace
 from operator import attrgetter
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputLine, OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs.limits import PIDS_MAX, limited
 from kafkalab.cluster.runs.reports import RunAction, RunReply, RunReport, RunRequest
 from kafkalab.common.texts import translatable
 from kafkalab.engine.server.applications.owners import is_process_alive
 from kafkalab.engine.telemetry import running_clock
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine, OutputPrinted, Run, RunKey, RunStateChanged
 
 RUNS_MAX: Final = 30
 OUTPUT_SIZE_MAX: Final = 4_000_000

@@ -5,11 +5,11 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.discards import RANGES_MAX
+from kafkalab.analysis.telemetry.evidence import CodeLocation, OffsetRange, PrintedException, RecordPosition, SecretMark, StackSample
+from kafkalab.analysis.telemetry.runs import LINE_LENGTH_MAX, OUTPUT_LINES_MAX, OutputLine, Run
+from kafkalab.analysis.telemetry.secret_marks import MARKS_MAX
 from kafkalab.cluster.runs.reports import ReportedException, ReportedSample, RunReport
-from kafkalab.engine.telemetry.evidence import CodeLocation, OffsetRange, PrintedException, RecordPosition, SecretMark, StackSample
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX
-from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OUTPUT_LINES_MAX, OutputLine, Run
-from kafkalab.engine.telemetry.secret_marks import MARKS_MAX
 
 EXCEPTIONS_MAX: Final = 10
 SAMPLES_MAX: Final = 10

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable
 
+from kafkalab.analysis.telemetry.secret_marks import marked
 from kafkalab.cluster.runs.reports import RunReply, RunReport
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.secret_marks import marked
 
 
 def marking(report_run: Callable[[RunReport], RunReply], secrets: KnownSecrets) -> Callable[[RunReport], RunReply]:

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable, Sequence
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.arguments import SHOWN_MAX
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.runs import Run
 
 
 def runs_named(name: str, runs: Sequence[Run], applications: Iterable[ApplicationSummary]) -> list[Run]:

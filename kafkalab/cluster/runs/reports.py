@@ -2,8 +2,8 @@
 
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import PrintedException, StackSample
-from kafkalab.engine.telemetry.runs import OutputLine, Run
+from kafkalab.analysis.telemetry.evidence import PrintedException, StackSample
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 
 RunAction = Literal["stop", "start", "restart", "sample"]
 

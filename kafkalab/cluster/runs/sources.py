@@ -17,7 +17,7 @@ from pathlib import Path, PureWindowsPath
 from typing import Final
 
 from kafkalab.analysis.output.frames import other_vendors_callers
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
 
 LINES_BEFORE: Final = 3
 LINES_AFTER: Final = 2

@@ -7,6 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Final
 from weakref import WeakKeyDictionary
 
+from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, RunState
 from kafkalab.cluster.nodes.runner import Runner
@@ -15,7 +16,6 @@ from kafkalab.cluster.processes.child_process import ChildEnded
 from kafkalab.cluster.watchers.paused_processes import PausedProcesses, Probe
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.holds import HeldClients
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.running_clock import running_s
 from kafkalab.engine.telemetry.view import LevelChanges

@@ -7,12 +7,12 @@ from collections import Counter
 from contextlib import suppress
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade
 from kafkalab.analysis.wording import WORDINGS, words_of
 from kafkalab.common.known_secrets import KnownSecrets, own_secrets
 from kafkalab.common.texts import one_line
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, OWN_TOPIC_PREFIX
 from kafkalab.engine.telemetry.events import Event, PartitionChanged
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.voice import Voice
 
 _log = logging.getLogger("kafkalab.engine.events")

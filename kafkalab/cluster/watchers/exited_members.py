@@ -7,15 +7,15 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved, MemberRemovalKey, MemberRemovalLevel
+from kafkalab.analysis.telemetry.runs import RunKey
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, RunState, wall_ms
 from kafkalab.cluster.processes.child_process import ChildEnded
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved, MemberRemovalKey, MemberRemovalLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel
-from kafkalab.engine.telemetry.runs import RunKey
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.node import KafkaNode

@@ -7,15 +7,15 @@ from collections import deque
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, LedgerUpdate
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.ledger import GroupCounts, LedgerKey
+from kafkalab.analysis.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.ledger import GroupCounts, LedgerKey
 from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.engine.telemetry.running_clock import wall_offset_ms
-from kafkalab.engine.telemetry.runs import RunKey
 
 if TYPE_CHECKING:
     from kafkalab.analysis.findings.examiner import Examiner

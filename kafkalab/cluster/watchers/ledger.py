@@ -6,9 +6,9 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.telemetry.applications import LedgerUpdate
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
+from kafkalab.analysis.telemetry.ledger import FetchMatchesKey, FetchMatchesLevel, LedgerEntry, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.ledger import FetchMatchesKey, FetchMatchesLevel, LedgerEntry, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, NodeReport
 from kafkalab.engine.telemetry.levels import TopicKey
 from kafkalab.engine.telemetry.ring import ConnectionMatch, FetchMatch

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final, Protocol
 
+from kafkalab.analysis.telemetry.breakpoints import ClientProcessKey, ClientProcessLevel
 from kafkalab.engine.common.holds import HeldClients, HeldMember
-from kafkalab.engine.telemetry.breakpoints import ClientProcessKey, ClientProcessLevel
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, GroupKey, GroupLevel, TransactionKey
 from kafkalab.engine.telemetry.view import LevelChanges
 

@@ -4,11 +4,11 @@ import time
 from contextlib import AbstractContextManager
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.sleep import ClockSetBack, ComputerSlept
+from kafkalab.analysis.telemetry.starvation import SUSPENSION_MS
 from kafkalab.cluster.nodes.starvation import StarvationDetector
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.running_clock import READ_INTERVAL_S, kept_running, running_ms, wall_offset_ms
-from kafkalab.engine.telemetry.sleep import ClockSetBack, ComputerSlept
-from kafkalab.engine.telemetry.starvation import SUSPENSION_MS
 
 
 class ClockReading(NamedTuple):

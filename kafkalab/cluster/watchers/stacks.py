@@ -9,15 +9,15 @@ from typing import Final
 import psutil
 
 from kafkalab.analysis.stacks.schedule import SampleSchedule, StalledProcess
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import StackSampled
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.java import JavaProgramKey
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.node_supervisor import wall_ms
 from kafkalab.common.switches import switch_value
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import StackSampled
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.java import JavaProgramKey
 from kafkalab.engine.telemetry.running_clock import running_s
 
 SWITCH_VARIABLE: Final = "KAFKALAB_STACKS"

@@ -21,9 +21,9 @@ import psutil
 from kafkalab.analysis.stacks.choice import choose_sample
 from kafkalab.analysis.stacks.java_threads import may_have_virtual_threads, read_thread_dump, read_virtual_threads
 from kafkalab.analysis.stacks.threads import ThreadSample
+from kafkalab.analysis.telemetry.evidence import StackSample
 from kafkalab.cluster.runs.sources import Sources
 from kafkalab.common.processes.login_shell import tool_environment
-from kafkalab.engine.telemetry.evidence import StackSample
 
 SAMPLE_INTERVAL_S: Final = 1.0
 JCMD_TIMEOUT_S: Final = 20.0

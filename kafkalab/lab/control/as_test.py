@@ -1,6 +1,6 @@
 """Generates test code that reproduces a fault injection rule. The generated tests control the cluster through its HTTP API.
 
-The generated tests follow the same steps as the pytest version in :mod:`kafkalab.engine.faults.as_test`. Names supplied by Kafka clients
+The generated tests follow the same steps as the pytest version in :mod:`kafkalab.lab.control.as_pytest`. Names supplied by Kafka clients
 appear in the generated code only as JSON string literals.
 """
 
@@ -12,7 +12,7 @@ from string import Template
 from typing import Final
 
 from kafkalab.common.resources import resources_dir
-from kafkalab.engine.faults.as_test import FaultTestPlan
+from kafkalab.lab.control.as_pytest import FaultTestPlan
 
 
 class _SourceTemplate(Template):

@@ -13,6 +13,7 @@ from msgspec import Meta
 
 from kafkalab.analysis.requests.export import WRITERS
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.java import JavaProgram
 from kafkalab.client.login import ADMIN
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.local.environment import connect_url_of, environment_of
@@ -23,7 +24,6 @@ from kafkalab.cluster.runs.marking import marked_report
 from kafkalab.cluster.runs.reports import RunReply, RunReport
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaProgram
 from kafkalab.lab.control.contract import TOKEN_VARIABLE, URL_VARIABLE
 from kafkalab.lab.control.records import RecordRoutes
 from kafkalab.records import seeding

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from kafkalab.analysis.stepping.wording import elapsed_text, fact_text, step_summary, waiting_text
+from kafkalab.analysis.telemetry.stepping import Step, SteppedRecord, Steps
 from kafkalab.common.texts import abridged, one_line
-from kafkalab.engine.telemetry.stepping import Step, SteppedRecord, Steps
 
 STEPS_SHOWN: Final = 5
 WAITING_SHOWN: Final = 10

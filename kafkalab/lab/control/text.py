@@ -12,6 +12,11 @@ from kafkalab.analysis.ledger.statement import LedgerCount, TopicLedger, ledger_
 from kafkalab.analysis.masking import masked
 from kafkalab.analysis.ranking import worst_first
 from kafkalab.analysis.requests.wording import line_of
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.java import JavaProgram
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
+from kafkalab.analysis.telemetry.stepping import Step, Steps
 from kafkalab.analysis.trace.results import Trace, TracedRecord
 from kafkalab.analysis.trace.wording import record_lines, trace_lines
 from kafkalab.cluster.nodes.rule_control import AddedRule
@@ -20,14 +25,9 @@ from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot, TopicSnaps
 from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.texts import one_line
 from kafkalab.engine.faults.network import CLIENTS
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.java import JavaProgram
 from kafkalab.engine.telemetry.levels import LinkState
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
-from kafkalab.engine.telemetry.runs import OutputLine, Run
-from kafkalab.engine.telemetry.stepping import Step, Steps
 from kafkalab.lab.control.join_text import join_text
 from kafkalab.lab.control.queries import LabInfo, RequestPage
 from kafkalab.lab.control.records import JsonMatches

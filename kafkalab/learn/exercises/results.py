@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.evidence import CodeLocation
 
 CaseState = Literal["pending", "running", "passed", "failed", "skipped"]
 Mark = Literal["ok", "missing", "wrong", "duplicate", "out-of-order", "split"]

@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.errors import JarsMissing, JavaMissing
 from kafkalab.cluster.java.jars import PinnedJar, megabytes_of, pinned_jars
 from kafkalab.cluster.java.runtime import VERSION_MIN, find_java, short_run_output
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaKind
 
 _ONLY_FOR_STREAMS: Final = (":kafka-streams", ":rocksdbjni:")
 _SHORT_QUEUE: Final = Path(__file__).with_name("short_queue.py")

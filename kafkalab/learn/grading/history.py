@@ -6,8 +6,8 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.requests.partitions import PartitionFacts, partitions_of
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.ring import Delivery
 from kafkalab.learn.exercises.inputs import InputRecord
 from kafkalab.learn.grading.comparison import Comparison

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.learn.exercises.inputs import InputRecord
 from kafkalab.learn.exercises.spec import CaseSpec, ExerciseSpec
 from kafkalab.learn.grading.advice import Advice, advice_for

@@ -1,10 +1,10 @@
 """Voids a run during which the machine was overloaded or asleep. The faults and the time limits assume that the program gets CPU time."""
 
+from kafkalab.analysis.telemetry.sleep import ComputerSlept
+from kafkalab.analysis.telemetry.starvation import StarvationBegan
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
-from kafkalab.engine.telemetry.sleep import ComputerSlept
-from kafkalab.engine.telemetry.starvation import StarvationBegan
 
 
 class Overloaded(HostError):

@@ -4,10 +4,10 @@ from typing import Final
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.final_errors import LINES_MAX, final_error
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.cluster.runs.limits import shortened
 from kafkalab.common.texts import joined, one_line, translatable
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.learn.exercises.results import Cause, Failure
 from kafkalab.learn.grading.observation import Observation
 from kafkalab.learn.grading.story import story_of

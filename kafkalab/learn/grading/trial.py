@@ -9,11 +9,11 @@ from kafkalab.analysis.findings.libraries import Libraries
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.requests.fetches import Fetches
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.client.groups import committed_offsets
 from kafkalab.client.offsets import partitions_of
 from kafkalab.client.transactions import fence_producer
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.running_clock import running_ms
 from kafkalab.learn.grading.advice import CONFLUENT_PYTHON
 from kafkalab.learn.grading.cluster import Layout

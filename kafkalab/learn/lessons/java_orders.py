@@ -6,10 +6,10 @@ import re
 from pathlib import Path
 from typing import Annotated, Final
 
+from kafkalab.analysis.telemetry.java import JavaKind, JavaProgramKey
 from kafkalab.cluster.command import NONE_WORD, Call, command, commands_of
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaKind, JavaProgramKey
 from kafkalab.learn.lessons.facts import Facts
 
 KINDS_BY_VERB: Final = {

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.learn.lessons.conditions import Condition
 from kafkalab.learn.lessons.java_orders import KINDS_BY_VERB
 from kafkalab.learn.lessons.orders import CommandOrder, LessonOrder

@@ -7,13 +7,13 @@ from typing import Any, Final
 from urllib.parse import quote
 
 from kafkalab.analysis.schema_ids import subject_of
+from kafkalab.analysis.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.command import command, commands_of
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.identity import Declaration
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.lab.workload.programs.roster import ProgramRoster
 from kafkalab.learn.lessons.facts import Facts
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress

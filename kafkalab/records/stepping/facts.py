@@ -3,12 +3,12 @@
 from collections.abc import Callable, Iterable
 
 from kafkalab.analysis.stepping.history import StepHistory
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, RecordPosition
+from kafkalab.analysis.telemetry.runs import OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, RecordPosition
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
-from kafkalab.engine.telemetry.runs import OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.records.stepping.scope import SteppingScope
 

@@ -3,13 +3,13 @@
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.runs import RunKey
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.engine.telemetry.frameworks import is_restorer, is_state_backup, restores_from
 from kafkalab.engine.telemetry.identity import framework_name, is_named
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, GroupKey
-from kafkalab.engine.telemetry.runs import RunKey
 from kafkalab.engine.telemetry.view import LevelView
 
 

@@ -5,11 +5,11 @@ from collections.abc import Callable, Container, Iterable, Sequence
 from typing import Final
 
 from kafkalab.analysis.stepping.history import OpenStep, StepHistory
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.stepping import SteppingLevel, Steps
 from kafkalab.engine.broker.step_gates import Gate, GatedReader
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.levels import PartitionKey
-from kafkalab.engine.telemetry.stepping import SteppingLevel, Steps
 from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.stepping.facts import FactCollector

@@ -9,15 +9,15 @@ from typing import Final
 
 from kafkalab.analysis.stepping.history import OpenStep
 from kafkalab.analysis.stepping.wording import SHARE_REFUSAL
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.stepping import Step, StepDelivered, SteppingKey, Steps
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.gate_control import GateControl
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
 from kafkalab.engine.telemetry.identity import application_labels, is_named
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
-from kafkalab.engine.telemetry.stepping import Step, StepDelivered, SteppingKey, Steps
 from kafkalab.records.formats import RegistryAddress
 from kafkalab.records.stepping.scope import scope_of
 from kafkalab.records.stepping.session import Session, position_of

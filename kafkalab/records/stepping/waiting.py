@@ -5,12 +5,12 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.telemetry.stepping import SteppedRecord
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.errors import InvalidArgument
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.stepping import SteppedRecord
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.finding import decoder_for
 from kafkalab.records.formats import RegistryAddress

@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterable, Mapping
 
 from kafkalab.analysis.joins.inputs import changelogs_of
 from kafkalab.analysis.streams_runs import current_changelogs, current_drops, reported_items
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.drops import EXPIRED_WINDOW
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.drops import EXPIRED_WINDOW
 from kafkalab.engine.telemetry.streams import StreamsFacts
 from kafkalab.records.streams.results import StreamsEvidence
 

@@ -15,7 +15,7 @@ from kafkalab.engine.telemetry.view import LevelView
 from kafkalab.records.exchange import TIMEOUT_S, RecordExchange
 
 if TYPE_CHECKING:
-    from kafkalab.engine.telemetry.applications import ApplicationSummary
+    from kafkalab.analysis.telemetry.applications import ApplicationSummary
     from kafkalab.records.streams.results import Store, StreamsEvidence
 
 ENTRIES_DEFAULT: Final = 20

@@ -5,12 +5,12 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Final
 
+from kafkalab.analysis.telemetry.drops import DroppedRecord
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.configs import topic_values
 from kafkalab.client.errors import ClientError
 from kafkalab.client.groups import committed_offsets
 from kafkalab.common.texts import joined
-from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.records.reading.scan import Scan

@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 from typing import Final
 
+from kafkalab.analysis.telemetry.drops import DroppedRecord, ExpiredWindow
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.drops import DroppedRecord, ExpiredWindow
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_repartition_topic, operation_of, store_of, table_topic_of
 from kafkalab.engine.telemetry.streams import SubtopologyFacts
 from kafkalab.records.formats.streams_layouts import TIMES, buffer_entry

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.drops import DroppedRecord
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.client_reports import SubtopologyItem
-from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.engine.telemetry.streams import StreamsFacts
 from kafkalab.records.streams.kinds import StoreKind
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from kafkalab.engine.telemetry.drops import ExpiredWindow
+from kafkalab.analysis.telemetry.drops import ExpiredWindow
 from kafkalab.records.formats.streams_layouts import TimedKey, buffer_entry
 from kafkalab.records.streams.changelog import Changelog
 from kafkalab.records.streams.kinds import StoreKind, retention_of_store_ms

@@ -5,8 +5,8 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from kafkalab.analysis.telemetry.drops import DroppedRecord
 from kafkalab.common.texts import joined, one_line, translatable
-from kafkalab.engine.telemetry.drops import DroppedRecord
 from kafkalab.records.formats.streams_layouts import TimedKey
 from kafkalab.records.streams.kinds import StoreKind
 from kafkalab.records.streams.results import Store, StoreEntry, StorePartition, Windows

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Final, cast
 
 from kafkalab.analysis.dead_letters import Origin, dead_letter_of, is_dead_letter_name, is_retry_name
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.analysis.trace.results import LONGER_VALUES_MAX, Trace, TracedRecord, TraceSubject, Transaction
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
@@ -15,7 +16,6 @@ from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.cluster.errors import HostError
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, RegistryAddress, automatic
 from kafkalab.records.reading.logs import CLIENT_ID

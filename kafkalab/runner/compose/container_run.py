@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import ENDED_FROM_OUTSIDE, Run
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, engine_ms, query
 from kafkalab.cluster.runs.reports import RunAction
 from kafkalab.common.processes.cleanup import Cleanup
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE, Run
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.compose.command import OUTPUT_WAIT_S, DockerCommand
 from kafkalab.runner.compose.docker_run import DockerRun

@@ -6,9 +6,9 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.runs.reports import RunAction, RunRequest
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.reporter import Reporter, ReportRun
 
 

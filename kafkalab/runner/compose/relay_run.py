@@ -4,11 +4,11 @@ import logging
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final
 
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, Run
 from kafkalab.cluster.containers.docker.docker_cli import Container, DockerError, query
 from kafkalab.cluster.containers.docker.project_options import ProjectOptions
 from kafkalab.cluster.runs.reports import RunAction
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, Run
 from kafkalab.runner.buffer import wall_ms
 from kafkalab.runner.compose.docker_run import DockerRun
 from kafkalab.runner.compose.relay_states import RelayState

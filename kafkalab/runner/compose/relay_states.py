@@ -7,8 +7,8 @@ counts once it has lasted.
 from collections.abc import Callable, Sequence
 from typing import Final, Literal
 
+from kafkalab.analysis.telemetry.runs import ENDED_FROM_OUTSIDE
 from kafkalab.cluster.containers.docker.docker_cli import Container
-from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE
 from kafkalab.runner.compose.events import KILLED, Ending
 
 STOPPED_S: Final = 1.0

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath
 from typing import Any, Final
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.cluster.runs.sources import Sources, with_source
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
 
 _DEPTH_MAX: Final = 20
 

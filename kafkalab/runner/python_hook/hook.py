@@ -12,8 +12,8 @@ from kafkalab.analysis.stacks.choice import choose_sample
 from kafkalab.analysis.stacks.held_records import held_record
 from kafkalab.analysis.stacks.python_threads import read_python_stack
 from kafkalab.analysis.stacks.threads import ThreadSample
+from kafkalab.analysis.telemetry.evidence import PrintedException, RecordPosition, StackSample
 from kafkalab.cluster.runs.sources import Sources
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition, StackSample
 from kafkalab.runner.python_hook.injected._kafkalab_hook import ADDRESS_VARIABLE
 from kafkalab.runner.python_hook.injected._kafkalab_hook.breakpoints import DIRECTORY_VARIABLE
 from kafkalab.runner.python_hook.server import HookServer

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.frames import Frame, own_location
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.runner.python_hook.injected._kafkalab_hook.digests import digest
 from kafkalab.runner.python_hook.messages import Greeting, Report, ReportedException
 

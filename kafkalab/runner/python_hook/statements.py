@@ -12,7 +12,7 @@ from kafkalab.analysis.output.frames import Frame
 from kafkalab.analysis.stacks.bindings import fixed_parameters
 from kafkalab.analysis.stacks.python_code import Statement, find_statement, parse_source
 from kafkalab.analysis.stacks.python_frames import PythonFrame
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.runner.python_hook.messages import ReportedFrame
 
 FILE_BYTES_MAX: Final = 512 * 1024

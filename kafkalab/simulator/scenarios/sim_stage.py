@@ -7,12 +7,12 @@ from pathlib import Path
 from typing import Any, Literal
 
 from kafkalab.analysis.recording.about import SCENARIO_SOURCE
+from kafkalab.analysis.telemetry.recorded import CommandGiven, ScenarioEnded, ScenarioStepped
 from kafkalab.cluster.command import Call
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.recorded import CommandGiven, ScenarioEnded, ScenarioStepped
 from kafkalab.simulator.checks.invariants import Invariants
 from kafkalab.simulator.recorder import record_world
 from kafkalab.simulator.scenarios.stage import (

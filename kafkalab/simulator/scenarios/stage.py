@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
+from kafkalab.analysis.telemetry.recorded import Sight
 from kafkalab.cluster.command import Call
 from kafkalab.cluster.commands.cluster import ForwardedCommands, setting_text
 from kafkalab.common.texts import translatable
@@ -17,7 +18,6 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.recorded import Sight
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor, CreateTopicsRequest

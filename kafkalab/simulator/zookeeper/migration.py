@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.telemetry.membership import NodeRemoved
+from kafkalab.analysis.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.migration import ClusterModes, MigrationKey, MigrationLevel, MigrationStep
 from kafkalab.engine.zookeeper.migration.steps import MigrationMove, awaited_state, has_reached, next_move, next_move_back
 from kafkalab.simulator.world.machine import WALL_START_MS

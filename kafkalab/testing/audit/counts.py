@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from kafkalab.analysis.ledger.statement import LedgerCount
-from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, is_lower_bound
+from kafkalab.analysis.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, is_lower_bound
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.lab.cluster import ClusterHost
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.testing.audit.plans import AuditSetup
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 

@@ -12,9 +12,9 @@ from kafkalab.analysis.applications.wording import write_line
 from kafkalab.analysis.junit import JUnitCase, Outcome, junit_xml, printable_lines
 from kafkalab.analysis.masking import masked
 from kafkalab.analysis.recording.file import open_command_line
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import one_line
-from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 

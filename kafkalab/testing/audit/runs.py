@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.testing.audit.comparison import RunRecords
 from kafkalab.testing.audit.counts import Counts
 from kafkalab.testing.audit.instances import ShellResult

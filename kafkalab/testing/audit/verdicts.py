@@ -5,8 +5,8 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Final
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rules import Effect
 from kafkalab.testing.audit.comparison import Comparison
 from kafkalab.testing.audit.counts import Counts

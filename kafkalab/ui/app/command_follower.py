@@ -1,7 +1,7 @@
 """Makes the window that ``kafkalab exec --open`` starts show the command's application, and how the command ended."""
 
+from kafkalab.analysis.telemetry.recorded import CommandExited
 from kafkalab.analysis.wording import words_of
-from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.ui.features.recordings.failure import involved_application
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application

@@ -8,9 +8,9 @@ from typing import Final
 
 from kafkalab.analysis.masking import masked
 from kafkalab.analysis.remembered import RememberedCrash
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.cluster.runs.reports import ReportedException, RunReport
 from kafkalab.common.known_secrets import own_secrets
-from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.output import RunOutput
 from kafkalab.ui.model.listings.run_controls import has_crashed, last_exception

@@ -20,7 +20,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.services.lessons import lessons_of
 
 if TYPE_CHECKING:
-    from kafkalab.engine.telemetry.java import JavaKind
+    from kafkalab.analysis.telemetry.java import JavaKind
     from kafkalab.learn.lessons.lesson import Lesson
     from kafkalab.ui.app.lesson_window import LessonWindow
 

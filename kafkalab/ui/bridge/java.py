@@ -4,10 +4,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.interface import ClusterInterface
 from kafkalab.cluster.java import download, jars
 from kafkalab.cluster.java.runtime import find_java
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 
 

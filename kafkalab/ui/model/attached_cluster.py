@@ -8,12 +8,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.analysis.wording.contact import gap
 from kafkalab.analysis.wording.groups import group_in_state
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeSighted
 from kafkalab.engine.telemetry.voice import Words
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel

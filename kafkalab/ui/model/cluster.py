@@ -11,6 +11,15 @@ from typing import Final
 
 from kafkalab.analysis.gaps import Gaps
 from kafkalab.analysis.ranking import Problem, Rank, outage_rank, ranked_problems
+from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.exited_members import MemberRemovalKey
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade
+from kafkalab.analysis.telemetry.recorded import CommandGiven, FailureNoted, ScenarioEnded
+from kafkalab.analysis.telemetry.runs import OutputPrinted
+from kafkalab.analysis.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
+from kafkalab.analysis.telemetry.stepping import SteppingKey, SteppingLevel
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.analysis.wording.zookeeper import hexadecimal
@@ -18,19 +27,10 @@ from kafkalab.common.texts import edited
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, ClientProcessKey
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
-from kafkalab.engine.telemetry.exited_members import MemberRemovalKey
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey
 from kafkalab.engine.telemetry.identity import application_labels, exact_name, summary_name
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
-from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted, ScenarioEnded
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
-from kafkalab.engine.telemetry.runs import OutputPrinted
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey, SchemaRegistryLevel
-from kafkalab.engine.telemetry.stepping import SteppingKey, SteppingLevel
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application

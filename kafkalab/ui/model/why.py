@@ -5,8 +5,8 @@ can be recomputed later.
 from math import inf
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.state.ledger import Scope

@@ -15,8 +15,8 @@ import pytest
 from confluent_kafka import Consumer, Producer, TopicPartition
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.engine.server.applications import identification, owners
-from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.events import HandshakeFailed
 from kafkalab.engine.telemetry.levels import GroupKey
 from tests.support.waiting import wait_for

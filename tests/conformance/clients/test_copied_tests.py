@@ -9,8 +9,8 @@ import pytest
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 from kafkalab import Lab
-from kafkalab.engine.faults.as_test import as_test
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.lab.control.as_pytest import as_test
 from kafkalab.testing.defaults import TEST_SETTINGS
 from kafkalab.testing.outcomes import seed, uncommitted, unfetched
 from tests.support.waiting import WAIT_S

@@ -15,9 +15,9 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.java.jars import pinned_jars
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.connect.watch import ConnectWatch
 from kafkalab.ui.features.recordings.save_dialog import save

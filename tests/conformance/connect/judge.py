@@ -21,11 +21,11 @@ from pathlib import Path
 from random import Random
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.java.rest import WorkerError
 from kafkalab.cluster.java.settings import WORKERS_GROUP
 from kafkalab.common.passwords import MASK
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.engine.telemetry.levels import GroupKey
 from kafkalab.lab.connect.connectors import Connector
 from kafkalab.lab.connect.rest import WorkerApi

@@ -7,12 +7,12 @@ from zipfile import ZipFile
 import pytest
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.java.guard import GUARD_CLASS, authorization, guard_jar, with_guard
 from kafkalab.cluster.java.streams_demos import demo_jar
 from kafkalab.common.bind_addresses import bind_addresses
 from kafkalab.common.endpoints import address_text
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.lab.connect.watcher import ConnectWatcher, WorkerGroupInfo
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.apache.connect_jars import provide_jars

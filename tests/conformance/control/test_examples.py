@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.faults.as_test import plan_test
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.lab.control.as_pytest import plan_test
 from kafkalab.lab.control.as_test import LANGUAGES, as_http_test
 
 pytestmark = pytest.mark.oracle

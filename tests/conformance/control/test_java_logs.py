@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.java.runtime import find_java
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.learn.exercises.runtimes import invocation_of
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.apache.connect_jars import provide_jars

@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.analysis.telemetry.java import JavaKind
 from tests.support.apache.connect_jars import provide_jars
 from tests.support.exercise_mutants import MUTANTS
 from tests.support.exercise_solutions import JAVA, PYTHON, VARIANTS, failure_of

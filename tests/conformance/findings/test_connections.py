@@ -13,8 +13,8 @@ from kafka.errors import KafkaConnectionError
 
 from kafkalab import Lab
 from kafkalab.analysis.findings.diagnoses.connections import FormerLeader, LeakedConnections, LoginStorm, MetadataStorm, ReconnectStorm
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.clients.patients import PATIENT_NODES, Patients
 from tests.support.clients.wire import Wire

@@ -5,7 +5,7 @@ import time
 import pytest
 from confluent_kafka import Consumer, ShareConsumer, TopicPartition
 
-from kafkalab.engine.telemetry.ledger import FetchMatchesKey
+from kafkalab.analysis.telemetry.ledger import FetchMatchesKey
 from kafkalab.testing.pool import discard, start_lab
 from kafkalab.ui.model.cluster import ClusterModel
 from tests.conformance.findings.conftest import QUICK_GROUPS

@@ -12,7 +12,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.analysis.findings.libraries import AIOKAFKA, JAVA, KAFKA_GO, KAFKA_PYTHON, KAFKAJS, LIBRDKAFKA, SARAMA, Libraries
 from kafkalab.analysis.findings.sampling import Seen
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from tests.conformance.conftest import PATIENT_FAILOVER
 from tests.support.apache import apache_kafka
 from tests.support.clients import healthy

@@ -10,7 +10,7 @@ from kafkalab import HostError, Lab
 from kafkalab.analysis.findings.diagnoses import reading
 from kafkalab.analysis.findings.diagnoses.reading import OpenTransaction
 from kafkalab.analysis.findings.diagnoses.waiting import AddressNotReached
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from tests.support.clients.consuming import take
 from tests.support.clients.patients import HOUR_MS, Patients
 from tests.support.waiting import WAIT_S, wait_for

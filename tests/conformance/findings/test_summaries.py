@@ -12,9 +12,9 @@ from kafkalab.analysis.findings.diagnoses import commits, latency, membership, p
 from kafkalab.analysis.ledger import overlaps
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
+from kafkalab.analysis.telemetry.applications import ApplicationKey
 from kafkalab.cluster.errors import HostError
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.applications import ApplicationKey
 from kafkalab.testing.outcomes import seed
 from kafkalab.testing.pool import discard, start_lab
 from kafkalab.testing.report import failure_report

@@ -15,10 +15,10 @@ import pytest
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
+from kafkalab.analysis.telemetry.group_statuses import GroupStatusKey
 from kafkalab.client.connection import ClientConnection
 from kafkalab.cluster.attached.host import AttachedCluster
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from tests.support.apache.apache_kafka import CLUSTER_ID, missing
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess

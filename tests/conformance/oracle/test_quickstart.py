@@ -16,8 +16,8 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cli.tools.launchers import write_launchers
-from kafkalab.engine.telemetry.java import JavaKind
 from tests.support.apache.connect_jars import fill_libs, provide_jars
 from tests.support.ports import free_port
 from tests.support.waiting import wait_for

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.analysis.telemetry.java import JavaKind
 from tests.conformance.status.service import Service
 from tests.support.apache.connect_jars import provide_jars
 

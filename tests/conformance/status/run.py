@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 from confluent_kafka import Producer
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.snapshot import ClusterSnapshot
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.conformance.status.connector import SINK_CONNECTOR, SinkConnector
 from tests.conformance.status.habits import habits_of

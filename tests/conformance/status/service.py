@@ -28,7 +28,7 @@ from pathlib import Path
 import psutil
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from tests.conformance.status.builds import build, program, toolchain_of
 from tests.conformance.status.habits import habits_of
 

@@ -15,7 +15,7 @@ import psutil
 import pytest
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.events import TransactionTimedOut
 from kafkalab.engine.telemetry.levels import TransactionKey
 from tests.conformance.status.service import Program

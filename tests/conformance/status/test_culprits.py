@@ -11,7 +11,7 @@ from typing import NamedTuple
 import pytest
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.runner.background import BackgroundRuns
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.conformance.status.builds import TOOLCHAINS, build, program

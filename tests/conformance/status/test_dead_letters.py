@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.analysis.dead_letters import Origin, dead_letter_of
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.client.client import KafkaClient
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.records.writing.resending import Resending
 from kafkalab.records.writing.sending import CLIENT_ID
 from tests.conformance.status.connector import TIMEOUT_S

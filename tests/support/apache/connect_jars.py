@@ -8,8 +8,8 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.java.jars import pinned_jars
-from kafkalab.engine.telemetry.java import JavaKind
 from tests.support.apache.maven import ARTIFACTS, REPOSITORY, resolve
 
 LOG4J = [f"org.apache.logging.log4j:log4j-{name}:2.26.1" for name in ("core", "slf4j-impl")]

@@ -8,7 +8,7 @@ from typing import Any, Final
 from confluent_kafka import Consumer, KafkaException, Producer
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.telemetry.running_clock import running_ms
 from tests.support.waiting import WAIT_S, wait_for
 

@@ -9,7 +9,7 @@ import sys
 import time
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.sleep import ClockSetBack, ComputerSlept
+from kafkalab.analysis.telemetry.sleep import ClockSetBack, ComputerSlept
 from tests.support.waiting import wait_for
 
 CONSUMER = """

@@ -6,7 +6,7 @@ from textwrap import dedent
 from kafkalab.analysis.output.frames import Frame
 from kafkalab.analysis.stacks.python_code import find_statement, parse_source
 from kafkalab.analysis.stacks.python_frames import PythonFrame
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 _MARK = re.compile(r"# (\d) (\S+)(.*)")
 

@@ -4,10 +4,10 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.telemetry.membership import ContactMade, NodeSighted
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.membership import ContactMade, NodeSighted
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import Link

@@ -1,8 +1,8 @@
 """Telemetry of a program named ``flights``, which fails on a record that lacks a field."""
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey, Stream
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey, Stream
 
 RUN_ID = "run-1"
 PID = 70

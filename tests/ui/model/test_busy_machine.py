@@ -4,8 +4,8 @@ that it was elected.
 
 import pytest
 
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.states import HealthLevel, ReplicaRole
 from kafkalab.ui.model.diagnoses.outlook import write_outlook

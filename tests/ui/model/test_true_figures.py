@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from kafkalab.analysis.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.ui.itemmodels.inspected_nodes import inspect_node
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link

@@ -2,10 +2,10 @@
 
 import pytest
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry import zookeeper as zk
-from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.ui.features.failover.controller_steps import controller_steps
 from kafkalab.ui.features.why.answers import answer
 from kafkalab.ui.model.cluster import ClusterModel

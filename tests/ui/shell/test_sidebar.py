@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QApplication, QTreeView
 from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.ranking import Problem, Rank
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationSummary
 from kafkalab.engine.telemetry.streams import StreamsFacts
 from kafkalab.ui.features.traffic.leftovers import demo_leftovers
 from kafkalab.ui.itemmodels import sidebar

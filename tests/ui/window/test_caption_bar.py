@@ -7,7 +7,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.ui.features.flow.caption import CaptionKind
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel

@@ -9,7 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.ui.features.glossary.card import TermCard, card_of
 from kafkalab.ui.features.map.tour import Tour, TourStop, spare_broker
 from kafkalab.ui.main_window import MainWindow

@@ -14,7 +14,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.applications import (
+from kafkalab.analysis.telemetry.applications import (
     ApplicationKey,
     ApplicationSummary,
     InstanceSummary,

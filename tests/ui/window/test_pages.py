@@ -11,11 +11,11 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu, QPushButton, QTableView
 from pytestqt.qtbot import QtBot
 
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.cluster.errors import RequestRejected
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel
 from kafkalab.lab.workload.programs.presets import SAMPLE_PRODUCER
 from kafkalab.ui.bridge.command_gateway import describe_failure

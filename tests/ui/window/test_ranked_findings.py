@@ -6,9 +6,9 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry import ledger as lg
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.engine.telemetry.findings import Deed, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry import ledger as lg
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
+from kafkalab.analysis.telemetry.findings import Deed, FindingsKey, FindingsLevel
 from kafkalab.ui.features.flow.caption import Subject
 from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph

@@ -14,9 +14,9 @@ from pytestqt.qtbot import QtBot
 from kafkalab.analysis.recording.about import About, SavedView
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.recording import Recording
+from kafkalab.analysis.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.events import PartitionsAdded
-from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.bridge.calls import call

@@ -6,9 +6,9 @@ import pytest
 
 from kafkalab.analysis import ranking
 from kafkalab.analysis.ranking import Problem, Rank, Source, ranked_problems, worst_first
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.group_statuses import GroupStatus
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary, TopicReads
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.testing.report import application_lines
 

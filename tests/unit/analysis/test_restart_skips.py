@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.restart_skips import skip_sentence
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
+from kafkalab.analysis.telemetry.evidence import OffsetRange, RecordPosition
 
 RECEIVED = [OffsetRange("trips", partition, 5, 9) for partition in range(5)]
 FAILED = RecordPosition("trips", 1, 7)

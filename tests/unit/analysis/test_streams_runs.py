@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.streams_runs import current_changelogs, current_drops
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, ProducerSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary, ProducerSummary
+from kafkalab.analysis.telemetry.drops import DroppedRecord, Drops
 from kafkalab.engine.telemetry.client_reports import StreamsReport, SubtopologyItem
-from kafkalab.engine.telemetry.drops import DroppedRecord, Drops
 
 CHANGELOGS = ["app-old-changelog", "app-idle-changelog", "app-custom-changelog"]
 EARLIER = InstanceSummary("1", 0, 90, producers=(ProducerSummary("p", ("app-old-changelog",)),))

@@ -10,13 +10,13 @@ from starlette.responses import Response
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab
+from kafkalab.analysis.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.lab_registry import registry_of
 from kafkalab.cli.main import commands
 from kafkalab.cluster.saved.folders import delete_cluster
 from kafkalab.common.web.guards import Guard
 from kafkalab.common.web.listener import HttpListener
-from kafkalab.engine.telemetry.schema_registry import SchemaRegistryKey
 from kafkalab.records.seeding import seed
 from kafkalab.testing.environment import parse_variables, variables_of
 from tests.support.clients.registry_calls import RegistryCalls, record

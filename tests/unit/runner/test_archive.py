@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.cluster.data_dir.output_files import (
     PROGRAMS_MAX,
     SERIES_BYTES_MAX,
@@ -19,8 +21,6 @@ from kafkalab.cluster.data_dir.output_files import (
 from kafkalab.cluster.data_dir.output_search import SHOWN_MAX, search_output
 from kafkalab.cluster.runs.reports import ReportedException
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
 from kafkalab.runner.archive import OutputArchive
 
 SAMPLE = Path(__file__).with_name("output-format-1")

@@ -7,8 +7,8 @@ from collections import Counter
 import pytest
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
-from kafkalab.engine.telemetry.evidence import OffsetRange
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.runner import reading
 from kafkalab.runner.buffer import BufferedOutput, Chunk
 from kafkalab.runner.flood import PARSED_LINES_MAX, Flood

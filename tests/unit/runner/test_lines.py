@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OutputLine
+from kafkalab.analysis.telemetry.runs import LINE_LENGTH_MAX, OutputLine
 from kafkalab.runner.buffer import BufferedOutput, Chunk, OutputBuffer
 from kafkalab.runner.lines import LINE_BYTES_MAX, LINES_MAX, LineSplitter
 

@@ -3,10 +3,10 @@
 import pytest
 
 from kafkalab.analysis.output.discards import RANGES_MAX
+from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException
+from kafkalab.analysis.telemetry.runs import LINE_LENGTH_MAX, OutputLine
 from kafkalab.cluster.runs.limits import EXCEPTIONS_MAX
 from kafkalab.cluster.runs.reports import ReportedException
-from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException
-from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OutputLine
 from kafkalab.runner.outbox import BURST_BYTES, BYTES_PER_S, KINDS_MAX, ExceptionOutbox, LineOutbox
 
 

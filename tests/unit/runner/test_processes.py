@@ -14,10 +14,10 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cli.main import commands
 from kafkalab.cli.run import why_none_connected
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.background import BackgroundRuns
 from tests.support.processes import has_ended
 from tests.support.waiting import WAIT_S, wait_for

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.runs.reports import RunReply
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.runner.reporter import Reporter
 
 pytestmark = pytest.mark.integration

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 
-from kafkalab.engine.telemetry.runs import KILL_NOTICES
+from kafkalab.analysis.telemetry.runs import KILL_NOTICES
 from kafkalab.runner.runner import LEFTOVERS_NOTICE
 from tests.support.shell_job import NOTE, ShellJob
 

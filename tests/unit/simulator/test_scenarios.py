@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.analysis.telemetry.recorded import ScenarioEnded, ScenarioStepped
 from kafkalab.cli.scenario import EXIT_OK, EXIT_USAGE, EXIT_VIOLATED, run
 from kafkalab.common.texts import Translatable
-from kafkalab.engine.telemetry.recorded import ScenarioEnded, ScenarioStepped
 from kafkalab.simulator.scenarios import catalogue
 from kafkalab.simulator.scenarios.recording_process import record_scenario
 from kafkalab.simulator.scenarios.scenario import Scenario, play

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, PartitionReads, TopicReads
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary, PartitionReads, TopicReads
 from kafkalab.testing.report import application_lines
 
 

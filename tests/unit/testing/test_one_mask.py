@@ -11,6 +11,10 @@ from typer.testing import CliRunner
 
 from kafkalab.analysis.recording.file import save_recording
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException
+from kafkalab.analysis.telemetry.recorded import FailureNoted
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
 from kafkalab.cli.main import commands
@@ -19,10 +23,6 @@ from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.passwords import MASK
 from kafkalab.common.processes.log_format import LineFormatter
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException
-from kafkalab.engine.telemetry.recorded import FailureNoted
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.lab.connect.masking import PasswordMasker
 from kafkalab.lab.control.guesses import advice_for, advice_for_option, command_line

@@ -10,9 +10,9 @@ from xml.etree import ElementTree
 import pytest
 
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.engine.faults.as_test import as_test
-from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
+from kafkalab.analysis.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.engine.telemetry.rules import Rule
+from kafkalab.lab.control.as_pytest import as_test
 from tests.unit.analysis.recording.samples import rows_of
 
 pytestmark = pytest.mark.integration

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.analysis.applications.links import RecordPart
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.engine.record.batch import Record
-from kafkalab.engine.telemetry.evidence import RecordPosition
 
 FieldPath = tuple[str, ...]
 """The names that lead to a JSON field, without array indexes. It starts with ``key`` or ``value``."""

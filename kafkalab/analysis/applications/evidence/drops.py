@@ -9,8 +9,8 @@ from kafkalab.analysis.applications.state import Application
 from kafkalab.analysis.applications.streams_evidence import LoggedDrops, StreamsEvidence
 from kafkalab.analysis.fetch_groups import NO_GROUP
 from kafkalab.analysis.output.skipped_records import LoggedDrop, read_drop
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
 from kafkalab.engine.telemetry.frameworks import thread_of
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
 
 REQUESTS_LATE_MS_MAX: Final = 5_000
 """How long a line waits for the requests that show who reads its topic."""

@@ -28,9 +28,9 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.output.later_lines import last_line_after
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.stacks.python_code import POLL_NAMES
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, ExceptionSummary, PrintedException, StackSample, StackSampled
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
 from kafkalab.engine.telemetry.identity import application_labels
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 EXCEPTIONS_MAX: Final = 5

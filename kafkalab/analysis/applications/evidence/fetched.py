@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.deliveries import Deliveries, FetchedOffsets
 from kafkalab.analysis.applications.state import Instance, Progress
-from kafkalab.engine.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.evidence import OffsetRange
 
 HISTORY_ROUNDS_MAX: Final = 30
 READ_DELAY_MS: Final = 500

@@ -11,7 +11,7 @@ from kafkalab.analysis.applications.evidence.phases import phase_sentence
 from kafkalab.analysis.applications.links import Link, Match
 from kafkalab.analysis.applications.state import Instance
 from kafkalab.analysis.output.notices import is_missing_flush
-from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException, RecordPosition
 
 COMPARED_RECORDS_MAX: Final = 5_000
 """How many records are compared with exceptions in one round."""

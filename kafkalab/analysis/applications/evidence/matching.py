@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.evidence.contents import Contents
 from kafkalab.analysis.applications.links import Match, RecordPart
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.evidence import PrintedException, RecordPosition
 
 WORDS_MAX: Final = 20
 """How many values of one message are looked up."""

@@ -3,8 +3,8 @@
 import re
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import PrintedException
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import PrintedException
 
 _PYTHON_CONSUMER: Final = r'kafka[/\\]consumer[/\\]\w++\.py", line \d++, in '
 # confluent-kafka is written in C and has no frames, so its exception follows the application's own statement.

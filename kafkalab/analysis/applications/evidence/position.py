@@ -12,8 +12,8 @@ from kafkalab.analysis.applications.evidence.fetched import partitions_read_by
 from kafkalab.analysis.applications.links import OpenRecords
 from kafkalab.analysis.applications.progress import Mark, Role
 from kafkalab.analysis.applications.state import Instance, Progress
+from kafkalab.analysis.telemetry.evidence import OffsetRange
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.evidence import OffsetRange
 
 SAME_COMMIT_MS: Final = 1_000
 """Commits of several partitions count as one if they are this close. The brokers report only the last of them twice a second."""

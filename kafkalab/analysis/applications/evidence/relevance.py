@@ -11,9 +11,9 @@ from kafkalab.analysis.applications.state import SETUP_APIS, Application, Instan
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.proof import ALREADY_COMMITTED, place_of, proven_record
 from kafkalab.analysis.restart_skips import skip_sentence
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionSummary, RecordPosition, StackSample
+from kafkalab.analysis.telemetry.runs import ENDED_FROM_OUTSIDE
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, RecordPosition, StackSample
-from kafkalab.engine.telemetry.runs import ENDED_FROM_OUTSIDE
 
 AUTO_COMMIT_MS: Final = 6_000
 """A library's timer commits up to five seconds after the handler has failed, which is no sign of progress."""

@@ -9,8 +9,8 @@ from kafkalab.analysis.applications.evidence.suites import is_test_command
 from kafkalab.analysis.applications.lifecycle import KnownApplications, end
 from kafkalab.analysis.applications.state import Command, Instance
 from kafkalab.analysis.applications.subcommands import subcommand_of
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.engine.telemetry.identity import applications_named, part_name
-from kafkalab.engine.telemetry.runs import Run
 
 RUN_IDS_MAX: Final = 10
 """How many runs one application lists."""

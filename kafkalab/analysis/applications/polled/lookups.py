@@ -9,9 +9,9 @@ from kafkalab.analysis.applications.odd_records import find_odd_record
 from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.polled.verdicts import is_abandoned, late_after_ms
+from kafkalab.analysis.telemetry.group_statuses import WaitingRecord
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import BatchHeader, Record, iter_headers, records_of
-from kafkalab.engine.telemetry.group_statuses import WaitingRecord
 
 RECORDS_PER_TOPIC_MAX: Final = 8
 """How many of a group's waiting records in one topic are compared. Its other partitions are not read."""

@@ -9,7 +9,7 @@ from kafkalab.analysis.applications.pace import Clock, LagSample
 from kafkalab.analysis.applications.polled.state import Place, PolledGroup, PolledTopic, Position, UnstablePeriod
 from kafkalab.analysis.applications.stoppages import STEADY_MS_MIN
 from kafkalab.analysis.applications.trend import LagBounds
-from kafkalab.engine.telemetry.group_statuses import Rewind
+from kafkalab.analysis.telemetry.group_statuses import Rewind
 from kafkalab.engine.telemetry.levels import GroupLevel
 
 STEP_MS_MAX: Final = 90_000

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.applications.pace import Pace, Rhythm, Wait
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, Rewind, WaitingRecord
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind, WaitingRecord
 
 REPLACEMENTS_MIN: Final = 2
 """A single replacement of a group's members is an ordinary restart."""

@@ -10,8 +10,8 @@ from kafkalab.analysis.applications.polled.sampling import waiting_records
 from kafkalab.analysis.applications.polled.state import REPLACEMENTS_MIN, Place, PolledGroup, PolledTopic
 from kafkalab.analysis.applications.stoppages import SHUTDOWN_MS_MAX
 from kafkalab.analysis.applications.verdicts import MAY_COME_BACK, MAY_TAKE_TURNS, Clues, judge_stall, main_suspect, urgency
+from kafkalab.analysis.telemetry.group_statuses import GroupCondition, GroupStatus, WaitingRecord
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.group_statuses import GroupCondition, GroupStatus, WaitingRecord
 
 OLD_RECORD_MS: Final = 60_000
 """A record that is this old at the first look gives a first answer."""

@@ -9,8 +9,8 @@ from kafkalab.analysis.applications.polled.lookups import places_to_look_up
 from kafkalab.analysis.applications.polled.sampling import STEP_MS_MAX, GroupSample, Sampling
 from kafkalab.analysis.applications.polled.state import Lookup, Place, PolledGroup, Position
 from kafkalab.analysis.applications.polled.verdicts import judge_group, needs_members
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.group_statuses import GroupStatus
 from kafkalab.engine.telemetry.levels import GroupLevel
 
 STALE_MS: Final = 180_000

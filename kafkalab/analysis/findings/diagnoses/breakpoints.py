@@ -6,10 +6,10 @@ from typing import Final
 from kafkalab.analysis.applications.pauses import SETTLES_WITHIN_MS
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
+from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey
+from kafkalab.analysis.telemetry.findings import Deed, Finding
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey
 from kafkalab.engine.telemetry.events import Event, TransactionTimedOut
-from kafkalab.engine.telemetry.findings import Deed, Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 
 _WAIT: Final = Deed(translatable("Wait at breakpoints"), "wait_at_breakpoints", (("on", True),))

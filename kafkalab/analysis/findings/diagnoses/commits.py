@@ -14,11 +14,11 @@ from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
+from kafkalab.analysis.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, OffsetsReset, TopicDeleted
-from kafkalab.engine.telemetry.evidence import OffsetRange
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import connector_of
 
 _COMMITS: Final = apis_with(ApiRole.COMMIT)

@@ -12,11 +12,11 @@ from kafkalab.analysis.findings.libraries import BASED_ON_LIBRDKAFKA, KAFKA_PYTH
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CLOSED, OPENED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, PartitionKey
 from kafkalab.engine.telemetry.ring import ClosingCause
 

@@ -12,9 +12,9 @@ from kafkalab.analysis.findings.diagnosis import NAMES_TOLD_MAX, listed, long_sp
 from kafkalab.analysis.findings.instances import is_same_start
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.streams_runs import run_started_ms
+from kafkalab.analysis.telemetry.drops import DROPPED_RECORDS, DroppedRecord, Drops
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.drops import DROPPED_RECORDS, DroppedRecord, Drops
-from kafkalab.engine.telemetry.findings import Finding
 
 COUNTER_LATE_MS_MAX: Final = 10_000
 """A counter that rises within this time after a logged drop is taken to be about that drop."""

@@ -10,9 +10,9 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
 from kafkalab.analysis.output.notices import is_missing_flush
 from kafkalab.analysis.proof import how_to_prove
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import ExceptionSummary
-from kafkalab.engine.telemetry.findings import Finding
 
 HEADLINE_LENGTH_MAX: Final = 300
 _FIX_OR_SKIP: Final = translatable("Fix the code, or catch the error and send such records to a dead-letter topic.")

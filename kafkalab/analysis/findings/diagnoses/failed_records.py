@@ -13,9 +13,9 @@ from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.skipped import added, without
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 
 LASTS_MS: Final = 300_000
 _CHECK_ERROR_HANDLER: Final = translatable(

@@ -9,9 +9,9 @@ from kafkalab.analysis.findings.ledger_growth import LedgerGrowth
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.levels import PartitionKey
 from kafkalab.engine.telemetry.outlines import OutlineKey, TransactionRange
 

@@ -5,8 +5,8 @@ from typing import Final
 from kafkalab.analysis.applications.faults import RuleStreak
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
+from kafkalab.analysis.telemetry.findings import Deed
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.findings import Deed
 from kafkalab.engine.telemetry.levels import RulesKey
 
 

@@ -11,10 +11,10 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.joins.inputs import JoinClues, changelogs_of, find_joins
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, PartitionsAdded, TopicDeleted
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.frameworks import is_streams_topic
 from kafkalab.engine.telemetry.levels import GroupLevel
 

@@ -12,13 +12,13 @@ from kafkalab.analysis.findings.members import EPOCH_HEARTBEATS, SeenMember
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved
+from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId
 from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications.owners import has_exited
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
-from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId
 from kafkalab.engine.telemetry.frameworks import instance_of
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 

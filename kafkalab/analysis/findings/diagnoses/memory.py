@@ -4,8 +4,8 @@ from typing import Final
 
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.findings import Finding
 
 
 class OutOfMemory(OutcomeDiagnosis):

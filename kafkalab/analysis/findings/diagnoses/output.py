@@ -9,8 +9,8 @@ from kafkalab.analysis.applications.state import Consumer, Instance, Progress
 from kafkalab.analysis.findings.diagnosis import listed, seconds
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 
 
 @dataclass(slots=True)

@@ -10,9 +10,9 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis
 from kafkalab.analysis.findings.skipped import added
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRange
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 
 _ADD_RECOVERER: Final = translatable("To keep such records, give the error handler a DeadLetterPublishingRecoverer.")

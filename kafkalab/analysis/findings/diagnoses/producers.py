@@ -14,13 +14,13 @@ from kafkalab.analysis.findings.ledger_growth import LedgerGrowth
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding, RequestId
+from kafkalab.analysis.telemetry.ledger import LedgerEntriesKey, LedgerEntry, is_lower_bound
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.telemetry.events import Event, TransactionTimedOut
-from kafkalab.engine.telemetry.findings import Finding, RequestId
-from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntry, is_lower_bound
 from kafkalab.engine.telemetry.levels import PartitionKey
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 

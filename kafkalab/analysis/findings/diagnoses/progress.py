@@ -19,9 +19,9 @@ from kafkalab.analysis.findings.suspects import (
     subject_of,
 )
 from kafkalab.analysis.proof import ALREADY_COMMITTED, MAY_BE_COMMITTED, proven_record
+from kafkalab.analysis.telemetry.evidence import OffsetRange, RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupOffsetKey
 
 _CHECK_LOG: Final = translatable(

@@ -17,10 +17,10 @@ from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.suspects import EXTEND_ERROR_HANDLER
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
+from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId, SkippedRange
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, SkippedRange
 from kafkalab.engine.telemetry.frameworks import RESTORE_CONSUMER
 from kafkalab.engine.telemetry.levels import ReplicaLevel
 

@@ -13,9 +13,9 @@ from kafkalab.analysis.findings.libraries import KAFKA_PYTHON
 from kafkalab.analysis.findings.members import SeenMember
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Severity
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
-from kafkalab.engine.telemetry.findings import Severity
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 

@@ -15,11 +15,11 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
+from kafkalab.analysis.telemetry.findings import Finding, RequestId
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.log.partition.retention import Cause
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, PartitionsAdded, SegmentsDeleted, TopicDeleted
-from kafkalab.engine.telemetry.findings import Finding, RequestId
 from kafkalab.engine.telemetry.frameworks import is_changelog, is_streams_topic
 from kafkalab.engine.telemetry.levels import PartitionKey, SegmentsKey
 

@@ -16,11 +16,11 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.rejections import Rejection, Rejections
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding, RequestId, Severity
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiRole, apis_with
 from kafkalab.engine.security.failures import Reason
-from kafkalab.engine.telemetry.findings import Finding, RequestId, Severity
 from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, TEXT_KEPT_MAX, GivenError
 from kafkalab.engine.telemetry.ring import ClosingCause
 

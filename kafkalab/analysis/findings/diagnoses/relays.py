@@ -4,9 +4,9 @@ from typing import Final
 
 from kafkalab.analysis.findings.clients import CLUSTER
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
+from kafkalab.analysis.telemetry.findings import Deed
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, RunKey
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.findings import Deed
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, RunKey
 
 RESTART_MS: Final = 3_000
 """A relay that is only being restarted is back within this time."""

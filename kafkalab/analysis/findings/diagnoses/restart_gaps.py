@@ -11,8 +11,8 @@ from kafkalab.analysis.findings.instances import service_instances
 from kafkalab.analysis.findings.outcome import OutcomeDiagnosis, client_key
 from kafkalab.analysis.findings.skipped import added, without_read
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRange
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.findings import Finding, SkippedRange
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.engine.telemetry.ledger_reports import LogPlace
 

@@ -12,8 +12,8 @@ from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnosis import listed
 from kafkalab.analysis.findings.outcome import client_key
 from kafkalab.analysis.findings.suspects import CHECK_CODEC, COMMIT_NEXT_OFFSET, HANDLE_BAD_RECORDS, RecordDiagnosis, partition_name
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.findings import Finding
 
 _RANDOM_PART: Final = re.compile(r"(?=[0-9a-f.-]*\d)[0-9a-f.-]{8,}")
 

@@ -11,13 +11,13 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.schema_ids import PARTS, Part, schema_id_in, subject_of
+from kafkalab.analysis.telemetry.findings import RequestId
+from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_streams_topic
-from kafkalab.engine.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
 
 _EXEMPT_HEADERS: Final = ("apicurio.", *ERROR_HEADER_PREFIXES)
 """Header name prefixes that exempt a record from the check. A record with such a header either identifies its schema in another way, or was

@@ -8,8 +8,8 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, seconds
 from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, Setback
 
 _REJECT_SOONER: Final = translatable("If a record can never be processed, reject it instead of releasing it.")

@@ -17,8 +17,8 @@ from kafkalab.analysis.findings.suspects import (
     RecordDiagnosis,
     partition_name,
 )
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.frameworks import connector_of
 
 _ADD_PARTITIONS: Final = translatable(

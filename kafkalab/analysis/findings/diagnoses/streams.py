@@ -9,12 +9,12 @@ from kafkalab.analysis.findings.diagnosis import ClientDiagnosis, listed, second
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.restores import StoreRestore, restores
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.coordinator.group.streams.topology import StreamsStatusCode
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupLevel
-from kafkalab.engine.telemetry.restores import StoreRestore, restores
 
 DETAIL_LENGTH_MAX: Final = 500
 _NO_TASKS: Final = Verdict("failing", translatable("The coordinator assigns it no tasks, because its topics do not fit its topology."))

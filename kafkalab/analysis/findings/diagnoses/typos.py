@@ -10,11 +10,11 @@ from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding, RequestId
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, TopicCreated
-from kafkalab.engine.telemetry.findings import Finding, RequestId
 from kafkalab.engine.telemetry.levels import ConnectionKey
 
 _WORD: Final = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+")

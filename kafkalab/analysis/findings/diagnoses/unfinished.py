@@ -15,9 +15,9 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.guesses import guess
+from kafkalab.analysis.telemetry.findings import RequestId
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey, ApiRole, apis_with
-from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.frameworks import is_changelog
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupOffsetKey
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery

@@ -12,10 +12,10 @@ from kafkalab.analysis.findings.diagnosis import EVERY_API, ClientDiagnosis, lis
 from kafkalab.analysis.findings.recent import CLIENTS_MAX, Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import RequestId, Severity
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
-from kafkalab.engine.telemetry.findings import RequestId, Severity
 from kafkalab.engine.telemetry.frameworks import is_streams_topic
 
 _BOOTSTRAP_APIS: Final = frozenset(

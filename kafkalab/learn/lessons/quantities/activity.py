@@ -8,9 +8,9 @@ from typing import Final
 
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.requests.query import RequestFilter, parse_filter
+from kafkalab.analysis.telemetry.findings import FindingsKey
 from kafkalab.analysis.wording import WORDINGS
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import FindingsKey
 from kafkalab.learn.lessons.errors import unknown_word
 from kafkalab.learn.lessons.facts import Facts
 from kafkalab.learn.lessons.quantities.table import Value, quantity

@@ -1,6 +1,6 @@
 """Provides lessons with information about Connect workers, their files, and word count applications."""
 
-from kafkalab.engine.telemetry.java import JavaProgramKey, JavaState
+from kafkalab.analysis.telemetry.java import JavaProgramKey, JavaState
 from kafkalab.learn.lessons.errors import unknown_word
 from kafkalab.learn.lessons.facts import Facts
 from kafkalab.learn.lessons.java_orders import FILES, last_lines, lines_in, path_of

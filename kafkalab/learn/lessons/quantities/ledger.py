@@ -1,6 +1,6 @@
 """Values that lessons can read from the ledger, such as the number of lost or duplicated records."""
 
-from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, LedgerLevel
+from kafkalab.analysis.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, LedgerLevel
 from kafkalab.learn.lessons.facts import Facts
 from kafkalab.learn.lessons.quantities.table import Value, quantity
 

@@ -2,8 +2,8 @@
 
 from pathlib import PureWindowsPath
 
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.common.processes.shell import shell_line_of
-from kafkalab.engine.telemetry.runs import Run
 
 
 def command_words(run: Run) -> str:

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from kafkalab.analysis.output.start_failures import is_start_failure, report_lines
 from kafkalab.analysis.proof import ALREADY_COMMITTED, named_record, proven_record
 from kafkalab.analysis.restart_skips import committed_in, skip_sentence
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, RecordEvidence, RecordPosition, StackSample
 from kafkalab.common.texts import edited
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, RecordEvidence, RecordPosition, StackSample
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.evidence import stack_words, title_of

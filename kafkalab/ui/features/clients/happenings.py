@@ -6,10 +6,10 @@ from typing import Final
 
 from kafkalab.analysis.output.build_reports import BuildReport, is_report_line
 from kafkalab.analysis.output.log_formats import Level, parse_log_line
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, ExceptionSummary
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.runs import RunStateChanged
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, ExceptionSummary
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.runs import RunStateChanged
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -3,7 +3,7 @@
 from collections.abc import Hashable, Sequence
 from typing import NamedTuple
 
-from kafkalab.engine.telemetry.applications import InstanceSummary
+from kafkalab.analysis.telemetry.applications import InstanceSummary
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.listings.client_entries import ClientEntry

@@ -7,7 +7,7 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter
 
 from kafkalab.analysis.output.log_formats import Level, local_clock, short_logger
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, RecordPosition
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.listings.service_output import ShownRow

@@ -8,7 +8,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.analysis.output.log_formats import Level
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, RecordPosition
 from kafkalab.ui.features.clients.output_columns import OutputColumns, ServiceLook
 from kafkalab.ui.features.clients.output_search import OutputSearch
 from kafkalab.ui.features.clients.output_view import OutputView

@@ -18,7 +18,7 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QMenu, QWidget
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.ui.features.clients.output_columns import OutputColumns
 from kafkalab.ui.features.clients.output_text import ROW_SPACING, OutputText, utf16_length
 from kafkalab.ui.language import tr

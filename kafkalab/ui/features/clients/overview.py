@@ -12,7 +12,7 @@ from typing import NamedTuple
 from PySide6.QtCore import QModelIndex
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.features.clients.control_panel import ControlPanel
 from kafkalab.ui.features.clients.heading import activity_words
 from kafkalab.ui.features.clients.path import rate_words

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import QObject, QTimer, Signal
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.language import tr, tr_message

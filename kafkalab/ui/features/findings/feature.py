@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.links import Link

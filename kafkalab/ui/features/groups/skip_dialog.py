@@ -9,13 +9,13 @@ from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
 from kafkalab.analysis.proof import proven_record
 from kafkalab.analysis.ranking import blocks_next_start
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.client import tool_lines
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.resets import Target
 from kafkalab.common.amounts import parse_integer
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.reading.previews import detail_of
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail

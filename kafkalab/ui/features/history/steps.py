@@ -6,7 +6,7 @@ from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.engine.telemetry.recorded import ScenarioEnded, ScenarioStepped, Sight
+from kafkalab.analysis.telemetry.recorded import ScenarioEnded, ScenarioStepped, Sight
 
 if TYPE_CHECKING:
     from kafkalab.simulator.scenarios.scenario import Scenario

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.links import CONNECT

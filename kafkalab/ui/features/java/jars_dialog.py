@@ -8,8 +8,8 @@ from PySide6.QtCore import QUrl
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QFileDialog
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.errors import JavaMissing
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.java import JarsNeed, jars_needed
 from kafkalab.ui.bridge.jobs import Job

@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt, QTimer, QUrl
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QSplitter, QWidget
 
-from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
+from kafkalab.analysis.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 from kafkalab.ui.bridge.calls import call, tip_of
 from kafkalab.ui.bridge.java import read_java_log
 from kafkalab.ui.bridge.jobs import Job

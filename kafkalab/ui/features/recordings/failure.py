@@ -1,8 +1,8 @@
 """When the user opens a failed test's recording, this module shows the application that was involved in the failure."""
 
+from kafkalab.analysis.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS
+from kafkalab.analysis.telemetry.recorded import FailureNoted
 from kafkalab.analysis.wording import words_of
-from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS
-from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.rules import RuleHit
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -1,6 +1,6 @@
 """Adds the actions for saving the recording and comparing two points in time. Also records the commands issued from the UI."""
 
-from kafkalab.engine.telemetry.recorded import CommandGiven
+from kafkalab.analysis.telemetry.recorded import CommandGiven
 from kafkalab.ui.bridge.command_gateway import SubmittedCommand
 from kafkalab.ui.bridge.event_pump import wall_ms
 from kafkalab.ui.language import tr

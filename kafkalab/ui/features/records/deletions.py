@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from kafkalab.analysis.explanations import EXPIRED_ON_ARRIVAL
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.log.partition.retention import Cause
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.frameworks import is_repartition_topic
 from kafkalab.engine.telemetry.storage import DeletedSegment
 from kafkalab.ui.language import tr, trn

@@ -5,9 +5,9 @@ from functools import partial
 from typing import NamedTuple
 
 from kafkalab.analysis.remembered import RememberedRun
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.project.default_ports import DefaultPorts
 from kafkalab.cluster.project.procfile import ProjectStart
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.bridge.calls import HostError, Several, call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.bridge.launcher import SavedRun

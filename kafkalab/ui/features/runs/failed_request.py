@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QObject
 
-from kafkalab.engine.telemetry.runs import Run
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.shell.context import WindowContext
 

@@ -5,10 +5,10 @@ from math import inf
 from operator import attrgetter
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved
+from kafkalab.analysis.telemetry.ledger import RecordsLost
+from kafkalab.analysis.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
-from kafkalab.engine.telemetry.ledger import RecordsLost
-from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.zookeeper import ControllerElectionStepped, EnsembleLeaderElected
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.rewind.history import TICK_MS, ModelHistory

@@ -2,8 +2,8 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.stepping import SteppingLevel
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.stepping import SteppingLevel
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.language import tr

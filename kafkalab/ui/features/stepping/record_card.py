@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QFrame
 
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.stepping.wording import elapsed_text, fact_text
+from kafkalab.analysis.telemetry.evidence import CodeLocation, RecordPosition
+from kafkalab.analysis.telemetry.stepping import Step, SteppedRecord
 from kafkalab.analysis.trace.results import TraceSubject
-from kafkalab.engine.telemetry.evidence import CodeLocation, RecordPosition
-from kafkalab.engine.telemetry.stepping import Step, SteppedRecord
 from kafkalab.records.exact_json import JsonError, json_beginning, read_json
 from kafkalab.ui.features.stepping.controls import THROUGH
 from kafkalab.ui.features.stepping.rows import CELL_LENGTH_MAX, StepRow, title_of

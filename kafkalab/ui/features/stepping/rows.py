@@ -4,7 +4,7 @@ from collections.abc import Hashable
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.stepping.wording import has_failure, step_summary, waiting_text
-from kafkalab.engine.telemetry.stepping import Step, SteppedRecord, Steps
+from kafkalab.analysis.telemetry.stepping import Step, SteppedRecord, Steps
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.states import Tone

@@ -6,8 +6,8 @@ from PySide6.QtCore import QAbstractItemModel, QEvent, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QLineEdit, QPushButton, QWidget
 
+from kafkalab.analysis.telemetry.stepping import SteppingLevel, Steps
 from kafkalab.cluster.errors import HostError, InvalidArgument
-from kafkalab.engine.telemetry.stepping import SteppingLevel, Steps
 from kafkalab.ui.features.stepping.controls import NEXT, START, STOP, THROUGH, StepControls
 from kafkalab.ui.features.stepping.record_card import RecordCard
 from kafkalab.ui.features.stepping.rows import StepRow, rows_of, step_columns

@@ -8,9 +8,9 @@ from typing import Final
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.analysis.stepping.rewinding import Rewind, plan_rewinds
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.common.amounts import parse_integer
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.ui.bridge.calls import Call, Several, call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.language import tr, trn

@@ -5,9 +5,9 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.streams_runs import current_drops, run_started_ms
-from kafkalab.engine.telemetry import drops as reasons
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.drops import DroppingOperation, Drops
+from kafkalab.analysis.telemetry import drops as reasons
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.drops import DroppingOperation, Drops
 from kafkalab.ui.features.streams.graph import ANY, GraphNode, Step, TopologyGraph
 from kafkalab.ui.features.streams.operations import AGGREGATIONS, JOINS, Operation
 

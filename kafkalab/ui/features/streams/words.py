@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from kafkalab.analysis.telemetry.restores import StoreRestore
 from kafkalab.engine.telemetry.frameworks import is_streams_topic
-from kafkalab.engine.telemetry.restores import StoreRestore
 from kafkalab.engine.telemetry.streams import TaskName
 from kafkalab.ui.features.streams.graph import ANY, GLOBAL, PROCESSORS_MAX
 from kafkalab.ui.language import tr, trn

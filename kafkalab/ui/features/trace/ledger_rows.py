@@ -7,9 +7,9 @@ from typing import Any, Final
 from PySide6.QtCore import QObject, Signal
 
 from kafkalab.analysis.requests.sent_records import SentRecord, records_of
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.analysis.trace.previews import PreviewField
 from kafkalab.analysis.trace.results import TracedRecord
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.request_feed import read_rows
 from kafkalab.ui.features.trace.rows import SHOWN_CHARACTERS, Row

@@ -7,8 +7,8 @@ from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from kafkalab.analysis.requests.sent_records import appends_of
+from kafkalab.analysis.telemetry.ledger import PRODUCER_KINDS
 from kafkalab.analysis.trace.results import TracedRecord
-from kafkalab.engine.telemetry.ledger import PRODUCER_KINDS
 from kafkalab.records.reading.shown import Detail
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.record_reader import RecordReader

@@ -5,10 +5,10 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.dead_letters import is_dead_letter_name
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.analysis.trace.previews import PreviewField, previews_of
 from kafkalab.analysis.trace.results import OWN_WRITER, Trace, TracedRecord
 from kafkalab.analysis.trace.wording import duration_words, original_note, record_mark
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.records.times import format_time
 from kafkalab.ui.itemmodels.traced_records import ShownReader, is_tool_reader, shown_readers, why_no_readers, writer_link
 from kafkalab.ui.language import tr, tr_message, trn

@@ -5,6 +5,7 @@ the user can ask about.
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.ledger import LedgerEntry, RecordsLost
 from kafkalab.analysis.why.chain import ChainStep, Thing
 from kafkalab.analysis.why.entries import offsets_words, trace_entry
 from kafkalab.analysis.why.errors import trace_error
@@ -15,7 +16,6 @@ from kafkalab.analysis.wording import words_of
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import zookeeper as zk
-from kafkalab.engine.telemetry.ledger import LedgerEntry, RecordsLost
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.client_names import short_client_name

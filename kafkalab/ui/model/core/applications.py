@@ -5,9 +5,9 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.ranking import is_unproven
 from kafkalab.analysis.remembered import RememberedApplication
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Status
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Status
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.engine.telemetry.levels import ConnectionKey
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.rates import MISSED_ARRIVALS_MAX, SPARSE_WINDOW_MS

@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import NamedTuple
 
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.group_statuses import GroupStatus
 from kafkalab.engine.telemetry.levels import (
     KEPT_FOR_EVER,
     ConnectionKey,

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, StackSample
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, StackSample
 from kafkalab.ui.language import tr
 
 HEADLINE_MAX: Final = 120

@@ -4,8 +4,8 @@ from collections import deque
 from dataclasses import replace
 from typing import Final
 
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine, OutputPrinted, RunStateChanged
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputLine, OutputPrinted, RunStateChanged
 
 OBJECT_BYTES: Final = 150
 """About how much memory a line or an event takes, apart from its text."""

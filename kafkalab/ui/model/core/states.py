@@ -7,7 +7,7 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.applications import Status
+from kafkalab.analysis.telemetry.applications import Status
 from kafkalab.ui.language import tr, translatable
 
 

@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING
 
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import edited
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.core.links import Link, LinkKind
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from kafkalab.engine.telemetry.applications import PartitionReads, TopicReads
+from kafkalab.analysis.telemetry.applications import PartitionReads, TopicReads
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application, ShownStatus
 from kafkalab.ui.model.core.entities import GroupPartition

@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.analysis.why.faults import link_faults
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.client_names import short_client_name

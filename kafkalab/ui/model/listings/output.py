@@ -7,8 +7,8 @@ from operator import attrgetter
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.analysis.run_states import state_mark
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputPrinted, RunStateChanged
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, PrintedException
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputPrinted, RunStateChanged
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

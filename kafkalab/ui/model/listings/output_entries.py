@@ -11,7 +11,7 @@ from kafkalab.analysis.output.build_reports import BuildReport, is_report_line
 from kafkalab.analysis.output.log_formats import Level, parse_log_line
 from kafkalab.analysis.output.positions import record_named_in
 from kafkalab.analysis.output.text_reader import read_text
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, PrintedException, RecordPosition
 from kafkalab.ui.model.core.output import RunOutput
 from kafkalab.ui.model.listings.output import OutputRow, StackTraces, rows_of
 

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted
-from kafkalab.engine.telemetry.runs import Run
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -7,7 +7,7 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.output.log_formats import Level
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, RELAYS_RUN_ID
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, RELAYS_RUN_ID
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from kafkalab.analysis.applications.wording import skipped_sentence
 from kafkalab.analysis.findings.skipped import RANGES_MAX, is_upper_bound, ranges_without
+from kafkalab.analysis.telemetry.findings import Finding, SkippedRange, SkippedRecords
+from kafkalab.analysis.telemetry.ledger import LedgerEntry
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.findings import Finding, SkippedRange, SkippedRecords
-from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.state.ledger import Scope
 from kafkalab.ui.theme.formats import format_count

@@ -1,7 +1,7 @@
 """Relates the gauges of stepping to the applications of the model."""
 
+from kafkalab.analysis.telemetry.stepping import SteppingLevel
 from kafkalab.engine.telemetry.identity import is_named
-from kafkalab.engine.telemetry.stepping import SteppingLevel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 

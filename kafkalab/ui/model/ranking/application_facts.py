@@ -4,8 +4,8 @@ from typing import NamedTuple
 
 from kafkalab.analysis.applications.facts import NONE_PRINTED, NOT_READ, observed_facts, unconnected_fact
 from kafkalab.analysis.run_states import run_fact
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Facts
-from kafkalab.engine.telemetry.runs import Run
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Facts
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import HELD, NOT_STARTED, UNPROVEN, Application

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.telemetry.frameworks import is_streams_topic
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.listings.skips import skipped_ms

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.model.core.evidence import Evidence
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import MARKS, UNCERTAIN_MARK, Tone

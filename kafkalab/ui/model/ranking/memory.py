@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.incidents import StoredBlocker, StoredDismissal, StoredIncidents, StoredResolved, StoredSkip, StoredText
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.listings.findings import labeled_message

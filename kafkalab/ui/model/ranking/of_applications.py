@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.proof import named_record, proven_record
 from kafkalab.analysis.ranking import Problem, Rank, Source, blocks_next_start, error_rank, exception_of, is_listed, last_exit_status
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -6,8 +6,8 @@ from typing import Final
 from kafkalab.analysis.explanations import explains
 from kafkalab.analysis.output.start_failures import is_start_failure
 from kafkalab.analysis.ranking import Problem, Rank, exception_of
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSample
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, StackSample
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

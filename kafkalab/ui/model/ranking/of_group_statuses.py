@@ -5,8 +5,8 @@ from typing import Final
 
 from kafkalab.analysis.applications.verdicts import NOT_PROOF
 from kafkalab.analysis.ranking import TROUBLE_RANKS, Rank, group_rank, ranked_groups
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, Rewind
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, Rewind
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group

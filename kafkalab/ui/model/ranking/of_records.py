@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from kafkalab.analysis.dead_letters import is_dead_letter_name
 from kafkalab.analysis.ranking import DEAD_LETTERED, LEDGER_RANKS, dead_letter_rank
-from kafkalab.engine.telemetry.applications import ProducerSummary
-from kafkalab.engine.telemetry.ledger import GROUP_KINDS
+from kafkalab.analysis.telemetry.applications import ProducerSummary
+from kafkalab.analysis.telemetry.ledger import GROUP_KINDS
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.ranking import Source, finding_rank
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from kafkalab.analysis.ranking import Rank, blocks_next_start, exception_of, resolved_problems
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import joined
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.cluster import ClusterModel

@@ -15,9 +15,9 @@ from operator import attrgetter, itemgetter, methodcaller
 from time import thread_time
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.analysis.telemetry.runs import OutputPrinted
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.runs import OutputPrinted
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.states import HealthLevel

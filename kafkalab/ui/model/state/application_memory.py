@@ -5,8 +5,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalab.analysis.remembered import RememberedApplication
-from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.state.remembered_services import is_replaced
 

@@ -12,11 +12,11 @@ from typing import Final
 from kafkalab.analysis.applications import state
 from kafkalab.analysis.applications.lifecycle import ConnectedApplications
 from kafkalab.analysis.remembered import RememberedApplication
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.runs import Run
+from kafkalab.analysis.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.identity import application_labels
 from kafkalab.engine.telemetry.levels import ClosedConnectionKey, ConnectionLevel, GroupMemberLevel
-from kafkalab.engine.telemetry.runs import Run
-from kafkalab.engine.telemetry.summary_index import SummaryIndex
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.applications import Application, TopicTraffic
 from kafkalab.ui.model.core.changes import ChangeSet, Part

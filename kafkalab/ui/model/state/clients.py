@@ -12,9 +12,9 @@ from functools import partial
 from typing import Final
 
 from kafkalab.analysis.fetch_groups import NO_GROUP
+from kafkalab.analysis.telemetry.ledger import FetchMatchesKey
 from kafkalab.client.built_in_names import SINGLE_CLIENT_IDS, given_application
 from kafkalab.engine.telemetry.frameworks import SINK_PREFIX, SOURCE_PREFIX, connector_of, workers_group
-from kafkalab.engine.telemetry.ledger import FetchMatchesKey
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionKey, ConnectionKey, ConnectionLevel
 from kafkalab.engine.telemetry.ring import FetchMatch
 from kafkalab.engine.telemetry.view import LevelChanges

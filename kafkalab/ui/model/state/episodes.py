@@ -7,8 +7,8 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.ranking import CAUSES, Problem, Rank, exception_of, last_exit_status
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Node
 from kafkalab.ui.model.core.outages import Outage

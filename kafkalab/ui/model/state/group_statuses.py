@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.ranking import Rank, group_rank
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, GroupStatusKey
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, GroupStatusKey
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.language import translatable
 from kafkalab.ui.model.core.changes import ChangeSet, Part

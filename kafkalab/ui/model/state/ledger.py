@@ -6,8 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.ledger import (
+from kafkalab.analysis.telemetry.ledger import (
     GROUP_KINDS,
     PRODUCER_KINDS,
     GroupCounts,
@@ -19,6 +18,7 @@ from kafkalab.engine.telemetry.ledger import (
     ProducerCounts,
     is_lower_bound,
 )
+from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.changes import ChangeSet, Part

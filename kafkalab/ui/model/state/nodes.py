@@ -8,12 +8,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved, NodeSighted
+from kafkalab.analysis.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
-from kafkalab.engine.telemetry.starvation import SUSPENSION_MS, StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.ensemble import Ensemble

@@ -4,7 +4,7 @@ from collections.abc import Hashable, Iterable, Mapping
 from copy import copy
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.membership import ContactMade
+from kafkalab.analysis.telemetry.membership import ContactMade
 from kafkalab.ui.model.core.entities import Topic
 
 SAMPLED_AT_ONCE_MAX: Final = 4_000

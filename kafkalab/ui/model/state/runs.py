@@ -6,8 +6,8 @@ from operator import attrgetter
 from typing import Final
 
 from kafkalab.analysis.remembered import RememberedApplication
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, OutputPrinted, Run, RunKey, RunStateChanged
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.changes import ChangeSet, Part

@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
+from kafkalab.analysis.telemetry.restores import StoreRestore, restores
 from kafkalab.engine.telemetry.frameworks import GLOBAL_CONSUMER, instance_of
 from kafkalab.engine.telemetry.levels import ConnectionLevel, GroupLevel
-from kafkalab.engine.telemetry.restores import StoreRestore, restores
 from kafkalab.engine.telemetry.streams import StreamsFacts, TaskName
 from kafkalab.ui.model.core.entities import Connection, Partition
 from kafkalab.ui.model.core.rates import SteadyRateMeter

@@ -3,10 +3,10 @@
 import re
 from typing import Final
 
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.analysis.wording.groups import generation, group_in_state
 from kafkalab.common.texts import edited
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved
 from kafkalab.engine.telemetry.voice import Words
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.faults import NameOf

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey, JavaState, JavaStateChanged
+from kafkalab.analysis.telemetry.java import JavaProgram, JavaProgramKey, JavaState, JavaStateChanged
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import Link

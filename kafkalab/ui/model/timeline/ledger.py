@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.ledger import RecordsLost
 from kafkalab.analysis.wording import words_of
-from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.ui.language import trn
 from kafkalab.ui.model.core.failover import FailoverHistory, Mark
 from kafkalab.ui.model.core.links import Link

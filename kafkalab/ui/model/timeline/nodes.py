@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
+from kafkalab.analysis.telemetry.membership import NodeRemoved
+from kafkalab.analysis.telemetry.sleep import ClockSetBack, ComputerSlept
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.analysis.wording.nodes import vote_answered
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.membership import NodeRemoved
-from kafkalab.engine.telemetry.sleep import ClockSetBack, ComputerSlept
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.core.elections import QuorumElection
 from kafkalab.ui.model.core.entities import Node

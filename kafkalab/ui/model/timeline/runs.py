@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, StackSampled
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID, Run, RunStateChanged
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, StackSampled
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, Run, RunStateChanged
 from kafkalab.engine.telemetry.voice import Words
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.applications import Application

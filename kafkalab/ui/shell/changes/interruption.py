@@ -6,8 +6,8 @@ from functools import partial
 
 from PySide6.QtCore import QObject
 
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.model.cluster import ClusterModel

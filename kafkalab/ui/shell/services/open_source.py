@@ -3,8 +3,8 @@
 from PySide6.QtCore import QDir, QProcess
 from PySide6.QtGui import QGuiApplication
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation
 from kafkalab.common.texts import one_line
-from kafkalab.engine.telemetry.evidence import CodeLocation
 from kafkalab.ui.bridge.editors import editor_command
 from kafkalab.ui.bridge.settings import EDITOR_COMMAND
 from kafkalab.ui.language import tr, tr_message

@@ -12,7 +12,7 @@ from PySide6.QtCore import QSettings
 
 from kafkalab import Lab
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.engine.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.applications import ApplicationKey
 from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.features.ledger.counts import LedgerLine
 from kafkalab.ui.model.core.links import Link

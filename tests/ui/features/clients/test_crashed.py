@@ -3,8 +3,8 @@
 import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
 
+from kafkalab.analysis.telemetry.applications import TopicReads
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import TopicReads
 from kafkalab.ui.features.groups.skip_dialog import SkipDialog
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link

@@ -8,11 +8,11 @@ import pytest
 from kafkalab.analysis.proof import ALREADY_COMMITTED
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry.applications import ApplicationKey, InstanceSummary, PartitionReads, TopicReads
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition, StackSample
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
+from kafkalab.analysis.telemetry.runs import KILL_NOTICES, OutputLine, RunStateChanged
 from kafkalab.common.processes.shell import shell_command
-from kafkalab.engine.telemetry.applications import ApplicationKey, InstanceSummary, PartitionReads, TopicReads
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange, PrintedException, RecordPosition, StackSample
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
-from kafkalab.engine.telemetry.runs import KILL_NOTICES, OutputLine, RunStateChanged
 from kafkalab.records.reading.shown import Content
 from kafkalab.ui.features.clients.commands import command_words
 from kafkalab.ui.features.clients.evidence import Line, clues_of, code_lines, record_title, value_lines

@@ -5,10 +5,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.secret_marks import marked
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.passwords import MASK
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.secret_marks import marked
 from kafkalab.ui.features.recordings import save_dialog
 from kafkalab.ui.itemmodels.timeline import GLYPH, TIME
 from kafkalab.ui.model.core.links import Link

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.rules import AppliedRule, RuleHit
 from kafkalab.ui.features.clients.happenings import happenings
 from kafkalab.ui.model.cluster import ClusterModel

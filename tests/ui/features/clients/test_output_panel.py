@@ -5,9 +5,9 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, RecordPosition
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, RecordPosition
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX
 from kafkalab.ui.features.clients import output_panel
 from kafkalab.ui.features.clients.output_panel import OutputPanel
 from kafkalab.ui.shell.parts.stage import CLIENTS

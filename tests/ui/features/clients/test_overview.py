@@ -7,10 +7,10 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
-from kafkalab.engine.telemetry.applications import InstanceSummary, PartitionReads, Status, TopicReads, TopicWrites
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.applications import InstanceSummary, PartitionReads, Status, TopicReads, TopicWrites
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.recorded import CommandExited
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
-from kafkalab.engine.telemetry.recorded import CommandExited
 from kafkalab.records.reading.query import Start
 from kafkalab.ui.app.command_follower import follow_command
 from kafkalab.ui.features.clients.group_switch import GroupSwitch

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, PartitionReads, TopicReads, TopicWrites
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, PartitionReads, TopicReads, TopicWrites
 from kafkalab.ui.features.clients.partitions import read_rows, write_rows
 from kafkalab.ui.features.clients.path import application_route
 from kafkalab.ui.model.cluster import ClusterModel

@@ -14,9 +14,9 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import isValid
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.ledger import LedgerKey
 from kafkalab.cluster.control_options import ControlOptions
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.ledger import LedgerKey
 from kafkalab.lab.control.client import ControlClient
 from kafkalab.lab.control.discovery import running_labs
 from kafkalab.testing.live_window import KEPT_NOTICE

@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.common.passwords import MASK
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
 from kafkalab.ui.features.connect.form import ConnectorDialog, WorkerQuestion
 from kafkalab.ui.features.connect.watch import ConnectWatch

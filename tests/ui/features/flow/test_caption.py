@@ -6,12 +6,12 @@ from dataclasses import replace
 import pytest
 from syrupy.assertion import SnapshotAssertion
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, PartitionReads, TopicReads
+from kafkalab.analysis.telemetry.ledger import GroupCounts, LedgerKey, LedgerLevel
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationSummary, PartitionReads, TopicReads
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.ledger import GroupCounts, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.storage import DeletedSegment
 from kafkalab.engine.telemetry.view import LevelChanges
 from kafkalab.ui.features.flow.caption import Caption, CaptionKind, Subject

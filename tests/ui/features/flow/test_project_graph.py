@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.levels import GroupMemberLevel
 from kafkalab.ui.features.flow.project_drawing import ProjectDrawing, fitting_note, node_size
 from kafkalab.ui.features.flow.project_layout import ProjectLayout, Size

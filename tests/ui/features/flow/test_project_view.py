@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.ranking import ranked_problems
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Status, TopicReads
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Status, TopicReads
 from kafkalab.ui.features.flow import project_view
 from kafkalab.ui.features.flow.project_layout import ProjectLayout
 from kafkalab.ui.features.flow.project_page import ProjectPage

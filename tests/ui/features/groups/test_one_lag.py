@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.telemetry.applications import PartitionReads, TopicReads, TopicWrites
+from kafkalab.analysis.telemetry.applications import PartitionReads, TopicReads, TopicWrites
 from kafkalab.ui.features.clients.partitions import read_rows
 from kafkalab.ui.features.clients.summary import RECORDS_BY_PARTITION, SECONDS_BY_PARTITION, SummaryPage
 from kafkalab.ui.itemmodels.export import table_of

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.recording import Recording
-from kafkalab.engine.telemetry.recorded import ScenarioEnded
+from kafkalab.analysis.telemetry.recorded import ScenarioEnded
 from kafkalab.simulator.scenarios import catalogue
 from kafkalab.simulator.scenarios.recording_process import record_scenario
 from kafkalab.simulator.scenarios.replication import one_topic

@@ -12,10 +12,10 @@ from pytestqt.qtbot import QtBot
 from syrupy.assertion import SnapshotAssertion
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry import ledger as lg
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, TopicReads
+from kafkalab.analysis.telemetry import ledger as lg
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, TopicReads
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.events import OffsetMove, OffsetsReset
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.learn.sights import is_displayed, show_sight

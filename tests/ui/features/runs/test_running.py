@@ -12,10 +12,10 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.analysis.remembered import RememberedRun
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.cluster.data_dir.project_file import FILE_NAME
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.processes.child_process import python_environment
-from kafkalab.engine.telemetry.runs import Run
 from kafkalab.ui.bridge.command_text import join_command
 from kafkalab.ui.features.groups.skip_dialog import SkipDialog
 from kafkalab.ui.features.runs.log_dialog import LogDialog

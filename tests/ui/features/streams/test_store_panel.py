@@ -5,7 +5,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from kafkalab import Lab
-from kafkalab.engine.telemetry.drops import DroppedRecord
+from kafkalab.analysis.telemetry.drops import DroppedRecord
 from kafkalab.records.streams.results import LateRecord, StoreEntry, StorePartition
 from kafkalab.ui.features.streams.store.layout import lay_out
 from kafkalab.ui.model.core.links import Link

@@ -13,12 +13,12 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
+from kafkalab.analysis.telemetry.drops import NULL_KEY, DroppedRecord, Drops
 from kafkalab.cluster.attached.poller import Poller
 from kafkalab.cluster.attached.streams_groups import streams_facts
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.engine.telemetry.drops import NULL_KEY, DroppedRecord, Drops
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts
 from kafkalab.ui.features.streams.described_graph import described_graph

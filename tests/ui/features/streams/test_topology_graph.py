@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.drops import DroppedRecord, Drops
 from kafkalab.engine.telemetry.client_reports import StreamsReport, SubtopologyDrops, SubtopologyItem
-from kafkalab.engine.telemetry.drops import DroppedRecord, Drops
 from kafkalab.engine.telemetry.streams import ProcessorFacts, SubtopologyFacts
 from kafkalab.ui.features.streams.described_graph import described_graph
 from kafkalab.ui.features.streams.drop_places import most_telling_step, place_drops

@@ -10,10 +10,10 @@ import pytest
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QFileDialog, QLabel
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.java.jars import pinned_jars
-from kafkalab.engine.telemetry.evidence import CodeLocation
-from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.learn.exercises.exercise import BUILT_IN, find_exercise
 from kafkalab.learn.exercises.results import CaseResult, Cause, CheckResult, Failure
 from kafkalab.learn.lessons.catalogue import find_lesson

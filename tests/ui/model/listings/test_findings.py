@@ -2,7 +2,7 @@
 
 from kafkalab.analysis.findings.diagnoses import memory, relays, schemas
 from kafkalab.analysis.findings.kinds import DIAGNOSES
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.learn.lessons.catalogue import course
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group

@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.log_formats import Level
-from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, OutputLine
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.listings.output_entries import ENTRY_LINES_MAX, REPEATS_MS_MAX
 from kafkalab.ui.model.listings.service_output import MergedOutput, OutputFilter, ShownRow, printed_rows

@@ -4,8 +4,8 @@ from fractions import Fraction
 
 import pytest
 
+from kafkalab.analysis.telemetry.ledger import GroupFetches, LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.ledger import GroupFetches, LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.engine.telemetry.outlines import EpochStart, TransactionRange, Truncation
 from kafkalab.ui.model.cluster import ClusterModel

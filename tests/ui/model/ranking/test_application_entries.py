@@ -6,9 +6,9 @@ from types import SimpleNamespace
 import pytest
 
 from kafkalab.analysis.ranking import UNPROVEN_MS, Rank
+from kafkalab.analysis.telemetry.applications import InstanceSummary
+from kafkalab.analysis.telemetry.findings import Deed
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.applications import InstanceSummary
-from kafkalab.engine.telemetry.findings import Deed
 from kafkalab.ui.features.groups.skip_dialog import _is_proven
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.ranked_list import RankedList

@@ -5,8 +5,8 @@ from types import SimpleNamespace
 import pytest
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.telemetry import ledger as lg
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry import ledger as lg
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import SCHEMAS, Link
 from kafkalab.ui.model.core.states import NodeState

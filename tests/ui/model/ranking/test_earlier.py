@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import InstanceSummary
+from kafkalab.analysis.telemetry.applications import InstanceSummary
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.application_facts import facts_of
 from tests.support.window.run_samples import PID, RUN_ID, run

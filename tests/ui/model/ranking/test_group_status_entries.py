@@ -6,6 +6,8 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 from kafkalab.analysis.ranking import Rank
+from kafkalab.analysis.telemetry.group_statuses import GroupStatusKey
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.metadata import ClusterMetadata
 from kafkalab.cluster.attached.rounds import Round
@@ -15,10 +17,8 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.group_statuses import GroupStatusKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.keys import Level, LevelKey
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.ui.features.clients.group_notes import group_note
 from kafkalab.ui.model.attached_cluster import AttachedModel
 from kafkalab.ui.model.core.attachment import Attachment

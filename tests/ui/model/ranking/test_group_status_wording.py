@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, GroupStatusKey, Rewind, WaitingRecord
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, GroupStatusKey, Rewind, WaitingRecord
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel, Tone

@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
+from kafkalab.analysis.telemetry import ledger as lg
+from kafkalab.analysis.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.cluster.data_dir.incidents_file import encode_incidents, read_incidents
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry import ledger as lg
-from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.ui import language
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.of_skips import APPLICATIONS_APART_MAX

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.ranking import DEAD_LETTERED, Rank
-from kafkalab.engine.telemetry import ledger as lg
-from kafkalab.engine.telemetry.applications import InstanceSummary, ProducerSummary, TopicWrites
+from kafkalab.analysis.telemetry import ledger as lg
+from kafkalab.analysis.telemetry.applications import InstanceSummary, ProducerSummary, TopicWrites
 from kafkalab.ui.model.core.links import Link
 from tests.support.window.telemetry_samples import START_MS
 from tests.ui.model.ranking.described import described_list

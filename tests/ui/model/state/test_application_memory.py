@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.remembered import RememberedApplication
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads, TopicWrites
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads, TopicWrites
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import NOT_RUNNING

@@ -3,8 +3,8 @@
 import pytest
 
 from kafkalab.analysis.applications.lifecycle import APPLICATIONS_MAX
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, TopicWrites
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary, TopicWrites
 from kafkalab.engine.telemetry.events import GroupStateChanged
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.requests import GivenError

@@ -3,8 +3,8 @@
 import pytest
 
 from kafkalab.analysis.remembered import RememberedApplication
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.runs import OUTPUT_LINES_MAX, RunKey, RunStateChanged
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.runs import OUTPUT_LINES_MAX, RunKey, RunStateChanged
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import NOT_CONNECTED, NOT_STARTED, ShownStatus
 from kafkalab.ui.model.core.changes import ChangeSet, Part

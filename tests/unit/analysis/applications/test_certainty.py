@@ -4,12 +4,12 @@ import pytest
 
 from kafkalab.analysis.findings.diagnoses.membership import MaxPollInterval
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.starvation import StarvationBegan
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.levels import GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
-from kafkalab.engine.telemetry.starvation import StarvationBegan
 from tests.unit.analysis.applications.world import BAD, GOOD, WHO, Log
 from tests.unit.analysis.requests.rows import row_of
 

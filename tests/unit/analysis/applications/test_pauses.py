@@ -6,7 +6,7 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.breakpoints import TimedOutWhilePaused
 from kafkalab.analysis.findings.diagnoses.membership import MaxPollInterval, MissedHeartbeats
 from kafkalab.analysis.findings.diagnoses.rejected import RejectedRequest
-from kafkalab.engine.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel, ClientProcessKey, ClientProcessLevel
+from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey, BreakpointWaitLevel, ClientProcessKey, ClientProcessLevel
 from kafkalab.engine.telemetry.events import TransactionTimedOut
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from tests.unit.analysis.applications.world import BAD, WHO

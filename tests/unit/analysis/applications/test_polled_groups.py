@@ -10,8 +10,8 @@ from kafkalab.analysis.applications.arrivals import LOG_ENDS_MAX, Arrivals
 from kafkalab.analysis.applications.polled.sampling import GroupSample, PartitionSample, TopicSample
 from kafkalab.analysis.applications.polled.state import Lookup, Position
 from kafkalab.analysis.applications.polled.watch import STALE_MS, GroupWatch
+from kafkalab.analysis.telemetry.group_statuses import GroupStatus, WaitingRecord
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.group_statuses import GroupStatus, WaitingRecord
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
 
 START_MS = 1_800_000_000_000

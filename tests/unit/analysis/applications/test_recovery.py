@@ -3,8 +3,8 @@
 import pytest
 
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace, NodeReport, WrittenRuns
 
 FAILED_MS = 100_000

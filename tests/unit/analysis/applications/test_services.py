@@ -11,14 +11,14 @@ from kafkalab.analysis.findings.diagnoses.exceptions import ExceptionInOutput
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.ranking import ranked_problems
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted
+from kafkalab.analysis.telemetry.runs import Run, RunKey
 from kafkalab.cluster.queries.application_names import summaries_named
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.applications import LedgerUpdate
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted
 from kafkalab.engine.telemetry.ledger_reports import Given, LogPlace, NodeReport, WrittenRuns
 from kafkalab.engine.telemetry.levels import HeldKey
 from kafkalab.engine.telemetry.rules import HeldRequest
-from kafkalab.engine.telemetry.runs import Run, RunKey
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF
 from tests.unit.analysis.applications.hidden_clients import closing_of
 from tests.unit.analysis.requests.rows import row_of

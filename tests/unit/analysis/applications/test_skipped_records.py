@@ -2,8 +2,8 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import LedgerUpdate
-from kafkalab.engine.telemetry.ledger import GroupCounts, LedgerLevel
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
+from kafkalab.analysis.telemetry.ledger import GroupCounts, LedgerLevel
 
 
 @pytest.mark.parametrize(("group", "added"), [("billing", 1), ("shipping", 0)])

@@ -10,15 +10,15 @@ from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.diagnoses.restarts import SameRecordsEachStart
 from kafkalab.analysis.findings.diagnoses.waiting import UnknownTopic
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from kafkalab.engine.telemetry.ledger_reports import LogPlace, WrittenRuns
 from kafkalab.engine.telemetry.rules import AppliedRule, RuleHit
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.applications.world import BAD, GOOD, WHO
 from tests.unit.analysis.findings.test_consumers import commit, heartbeat, leave

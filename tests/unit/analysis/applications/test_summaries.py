@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from kafkalab.analysis.applications.facts import observed_facts
+from kafkalab.analysis.telemetry.applications import ConsumerSummary, ProducerSummary
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.applications import ConsumerSummary, ProducerSummary
 from kafkalab.lab.control.text import result_text
 from kafkalab.testing.report import application_lines
 from tests.support.clients.wire import METADATA, fetch

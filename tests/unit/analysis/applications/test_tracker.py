@@ -5,8 +5,8 @@ import pytest
 from kafkalab.analysis.applications.lifecycle import APPLICATIONS_MAX, ENDED_INSTANCES_MAX
 from kafkalab.analysis.applications.tracker import ApplicationTracker
 from kafkalab.analysis.findings.sampling import Seen
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.capture.packing import CLOSED
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, LogPlace, NodeReport
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, ReplicaKey, ReplicaLevel
 from kafkalab.engine.telemetry.ring import ClosingCause

@@ -4,11 +4,11 @@ from kafkalab.analysis.findings.diagnoses.progress import CrashSkipsRecord
 from kafkalab.analysis.findings.diagnoses.stalls import FallingBehind, NoProgress, StoppedConsuming
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace, NodeReport, WrittenRuns
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.findings.test_consumers import MEMBER, SUBSCRIPTION

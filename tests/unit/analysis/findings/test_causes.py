@@ -12,8 +12,8 @@ from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.telemetry.findings import Finding
 
 CAUSE = "fenced-by-twin"
 SYMPTOM = "unacknowledged-at-exit"

@@ -10,12 +10,12 @@ from kafkalab.analysis.findings.diagnoses.unfinished import NeverFetched
 from kafkalab.analysis.findings.diagnoses.waiting import AddressNotReached, UnknownTopic
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Deed
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.events import NodeStopped
-from kafkalab.engine.telemetry.findings import Deed
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.ring import Delivery
 from tests.support.clients.wire import fetch

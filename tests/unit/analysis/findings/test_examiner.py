@@ -17,12 +17,12 @@ from kafkalab.analysis.findings.libraries import library_of
 from kafkalab.analysis.findings.recent import FINDINGS_PER_KIND_MAX
 from kafkalab.analysis.findings.sampling import ALL_ROWS_PER_SECOND, ROWS_AT_ONCE_MAX, ROWS_PER_SECOND, Sampler, Seen
 from kafkalab.analysis.findings.settings import SETTINGS
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.common.texts import Translatable, translatable
 from kafkalab.engine.capture.packing import CapturedConnection, pack
 from kafkalab.engine.common.config.broker_config import BROKER_CONFIGS
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.events import Event, NodeStopped
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.ring import CapturedBatch, ClosingCause, Delivery, RequestRing
 
 MANUAL = Path(__file__).parents[4] / "resources" / "manual" / "findings.md"

@@ -10,8 +10,8 @@ from kafkalab.analysis.findings.diagnoses.keys import DIAGNOSES
 from kafkalab.analysis.findings.partitioners import HASHES
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
 from kafkalab.engine.telemetry.streams import StreamsFacts, SubtopologyFacts
 from tests.support.clients.wire import produce

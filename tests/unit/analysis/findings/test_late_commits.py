@@ -5,8 +5,8 @@ import pytest
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.findings.diagnoses.restarts import SameRecordsEachStart
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace, NodeReport
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.findings.test_consumers import join, leave, send

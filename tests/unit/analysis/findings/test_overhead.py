@@ -8,11 +8,11 @@ from kafkalab.analysis.findings.diagnoses.overhead import BusyFetching, ClientPe
 from kafkalab.analysis.findings.diagnoses.producers import ProducerPerRecord, TinyBatches
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.ring import ClosingCause
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from tests.support.clients.wire import fetch, produce
 from tests.unit.analysis.findings.scene import Scene
 from tests.unit.analysis.findings.test_rejections import look_up

@@ -9,9 +9,9 @@ from kafkalab.analysis.findings.diagnoses.rejected import RejectedRequest
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Finding
 from tests.support.clients.wire import fetch, produce
 from tests.unit.analysis.requests.rows import produced, row_of
 

@@ -4,8 +4,8 @@ import pytest
 
 from kafkalab.analysis.applications import tracker
 from kafkalab.analysis.findings.diagnoses.restart_gaps import RestartSkipsRecords
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace, NodeReport
 from tests.unit.analysis.findings.scene import Scene
 

@@ -12,8 +12,8 @@ from kafkalab.analysis.findings.diagnoses.share import LocksExpire, PoisonRecord
 from kafkalab.analysis.findings.examiner import Examiner
 from kafkalab.analysis.findings.skipped import RANGES_MAX, combined, with_skipped_words
 from kafkalab.analysis.output.text_reader import read_text
+from kafkalab.analysis.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, Setback
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.applications.evidence.test_exceptions import Program

@@ -1,6 +1,6 @@
 """Tests for tracking each group's fetch position, as opposed to its committed offset."""
 
-from kafkalab.engine.telemetry.ledger import LedgerKey
+from kafkalab.analysis.telemetry.ledger import LedgerKey
 from tests.unit.analysis.ledger.test_ledger import Brokers
 
 

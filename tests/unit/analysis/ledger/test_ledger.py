@@ -13,8 +13,8 @@ from kafkalab.analysis.ledger import ledger as core
 from kafkalab.analysis.ledger import matching, retries, writes
 from kafkalab.analysis.ledger.progress import GroupProgress
 from kafkalab.analysis.ledger.statement import TopicLedger
+from kafkalab.analysis.telemetry.ledger import LedgerEntriesKey, LedgerKey, LedgerStep, RecordsLost
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
-from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerKey, LedgerStep, RecordsLost
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LeaderBounds, LogPlace, NodeReport, WrittenRuns
 from tests.support.thorough import thorough
 

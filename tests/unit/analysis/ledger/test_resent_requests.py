@@ -5,8 +5,8 @@ import itertools
 import pytest
 
 from kafkalab.analysis.ledger.ledger import Ledger
+from kafkalab.analysis.telemetry.ledger import LedgerKey
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.telemetry.ledger import LedgerKey
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, LogPlace, NodeReport, WrittenRuns
 
 Batch = tuple[int, str, int]

@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab.analysis.ledger.statement import TopicLedger
 from kafkalab.analysis.ledger.totals import Writer
+from kafkalab.analysis.telemetry.ledger import LedgerLevel, ProducerCounts
 from kafkalab.cluster.queries.serialization import encode
-from kafkalab.engine.telemetry.ledger import LedgerLevel, ProducerCounts
 
 WRITTEN = {"job.py": 1, "mail/job.py": 2, "shop/app.py": 4, "pay/app.py": 8}
 

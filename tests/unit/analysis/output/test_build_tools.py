@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.output.discards import RANGES_MAX, discarded_in
-from kafkalab.engine.telemetry.evidence import OffsetRange
+from kafkalab.analysis.telemetry.evidence import OffsetRange
 from tests.support.printed_traces import exceptions_in
 
 PRINTED = """\

@@ -6,7 +6,7 @@ from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.final_errors import final_error
 from kafkalab.analysis.output.later_lines import last_line_after
 from kafkalab.analysis.output.repeats import repeating_warning
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 MAVEN_EXIT = """[INFO] BUILD FAILURE
 [ERROR] Failed to execute goal a:b:1:run (default-cli) on project shop: Process terminated with exit code: 1 -> [Help 1]

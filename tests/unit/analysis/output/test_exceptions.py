@@ -6,8 +6,8 @@ import pytest
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
 from kafkalab.analysis.output.trace import MESSAGE_LENGTH_MAX, TEXT_LENGTH_MAX, TYPE_LENGTH_MAX
-from kafkalab.engine.telemetry.evidence import RecordPosition
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.runs import OutputLine
 from tests.support.printed_traces import DOTNET, GO, GO_FRAMES, JAVA, NODE, PYTHON, SAMPLES, exceptions_in
 
 RECORD = RecordPosition("orders", 0, 40)

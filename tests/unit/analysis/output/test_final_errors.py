@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.output.final_errors import final_error
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 MAVEN = """[INFO] Compiling 8 source files
 [WARNING] /shop/Old.java:[3,1] uses a deprecated API

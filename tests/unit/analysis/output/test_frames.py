@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.output.frames import Frame, dotnet_frame, is_library, java_frame, node_frame, own_location
-from kafkalab.engine.telemetry.evidence import CodeLocation, Language
+from kafkalab.analysis.telemetry.evidence import CodeLocation, Language
 
 CHARGE = Frame("com/shop/Billing.java", 16, "com.shop.Billing.charge")
 

@@ -7,7 +7,7 @@ import pytest
 
 from kafkalab.analysis.output.log_formats import Level, local_clock, parse_log_line, short_logger
 from kafkalab.analysis.output.positions import record_named_in
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 MESSAGE = "Order A-1: paid - [1] (twice)"
 DAY = "2026-03-01 09:14:02,123"

@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.output.repeats import repeating_warning
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 
 def lines_of(template, times_s):

@@ -4,8 +4,8 @@ import pytest
 
 from kafkalab.analysis.output.final_errors import final_error
 from kafkalab.analysis.output.later_lines import last_line_after
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 
 WARNINGS = {
     "unsafe": (

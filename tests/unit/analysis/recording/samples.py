@@ -15,10 +15,10 @@ from kafkalab.analysis.recording.frames import RecordedFrame
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.evidence import SecretMark
+from kafkalab.analysis.telemetry.runs import Run
 from kafkalab.common.texts import joined, translatable
-from kafkalab.engine.telemetry.evidence import SecretMark
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
-from kafkalab.engine.telemetry.runs import Run
 
 START_MS = 1_800_000_000_000.0
 TEXT = joined((translatable("broker {id} lost {count:,} records", "sample").format(id=2, count=12_345), translatable("you"), "한글 {x}"))

@@ -12,12 +12,12 @@ from kafkalab import HostError, Lab
 from kafkalab.analysis.recording.file import RecordingError, open_recording
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.partitions import partitions_of
+from kafkalab.analysis.telemetry.ledger import LedgerKey
+from kafkalab.analysis.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.cli.main import commands
 from kafkalab.engine.telemetry.events import NodeKilled, TopicCreated
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX
-from kafkalab.engine.telemetry.ledger import LedgerKey
 from kafkalab.engine.telemetry.levels import LinksKey, ReplicaKey, TopicKey
-from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.simulator.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.simulator.world.environment import SimulationFailed
 from kafkalab.ui.model.cluster import ClusterModel

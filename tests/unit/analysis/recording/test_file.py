@@ -17,11 +17,11 @@ from kafkalab.analysis.recording.growing_file import GrowingFile
 from kafkalab.analysis.recording.recorder import Recorder
 from kafkalab.analysis.recording.recording import Recording
 from kafkalab.analysis.requests.partitions import partitions_of
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.capture.packing import Rare, pack, unpack
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.events import NodeKilled
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import HeldKey
 from kafkalab.engine.telemetry.ring import CapturedBatch, ConnectionMatch, Cursor, FetchMatch, RequestRing, RowChunk

@@ -4,13 +4,13 @@ import pytest
 
 from kafkalab.analysis.recording.file import open_recording, save_recording
 from kafkalab.analysis.recording.frames import RecordedFrame
+from kafkalab.analysis.telemetry.evidence import CodeLocation, SecretMark, StackSample, StackSampled
+from kafkalab.analysis.telemetry.recorded import FailureNoted
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted
+from kafkalab.analysis.telemetry.secret_marks import marked
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.passwords import MASK
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.evidence import CodeLocation, SecretMark, StackSample, StackSampled
-from kafkalab.engine.telemetry.recorded import FailureNoted
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted
-from kafkalab.engine.telemetry.secret_marks import marked
 from kafkalab.runner.compose.secrets import add_service_secrets
 from tests.unit.analysis.recording.samples import START_MS, content_of, recording_of
 

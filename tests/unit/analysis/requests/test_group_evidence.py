@@ -10,8 +10,8 @@ from kafkalab.analysis.findings.sampling import Seen, connection_id
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.history import RequestHistory
 from kafkalab.analysis.requests.row import Row
+from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.applications import LedgerUpdate
 from kafkalab.engine.telemetry.ring import MATCHES_KEPT_MAX, CapturedBatch, ConnectionMatch, Cursor, FetchMatch, RequestRing, RowChunk
 from tests.support.clients.wire import fetch
 from tests.unit.analysis.requests.rows import chunk_of, fetched

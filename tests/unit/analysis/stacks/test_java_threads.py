@@ -4,7 +4,7 @@ import pytest
 
 from kafkalab.analysis.stacks.choice import choose_sample
 from kafkalab.analysis.stacks.java_threads import may_have_virtual_threads, read_thread_dump, read_virtual_threads
-from kafkalab.engine.telemetry.evidence import StackSample
+from kafkalab.analysis.telemetry.evidence import StackSample
 
 SLEEP = "java.lang.Thread.sleep(java.base@17.0.15/Native Method)"
 POLL = "org.apache.kafka.clients.consumer.KafkaConsumer.poll(KafkaConsumer.java:895)"

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kafkalab.analysis.stacks.schedule import SampleSchedule
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary, TopicReads
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary, TopicReads
 
 INSTANCE = InstanceSummary("123", known_by="process")
 HEALTHY = ApplicationSummary(name="billing", status="ok", instances=(INSTANCE,), reads=(TopicReads("orders", lag=5),))

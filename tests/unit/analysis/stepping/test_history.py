@@ -4,9 +4,9 @@ import pytest
 
 from kafkalab.analysis.stepping.history import FACTS_MAX, STEPS_MAX, StepHistory
 from kafkalab.analysis.stepping.wording import fact_text, step_summary
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.stepping import SteppedRecord
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException, RecordPosition
-from kafkalab.engine.telemetry.stepping import SteppedRecord
 
 ORDERS = TopicPartition("orders", 0)
 TRACE = "java.lang.ArithmeticException: / by zero\n\tat shop.Billing.charge(Billing.java:42)"

@@ -3,8 +3,8 @@
 import pytest
 
 from kafkalab.analysis.stepping.rewinding import plan_rewinds
-from kafkalab.engine.telemetry.applications import ApplicationSummary, PartitionReads, TopicReads
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, PartitionReads, TopicReads
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 
 def offsets(*, committed=12, picked=None, log_start=0, first=4, topic="orders", group="billing"):

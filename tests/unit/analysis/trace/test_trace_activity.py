@@ -8,15 +8,15 @@ from syrupy.assertion import SnapshotAssertion
 from kafkalab.analysis.dead_letters import DeadLetter, Origin
 from kafkalab.analysis.ledger import ledger as core
 from kafkalab.analysis.ledger.passages import VISITS_KEPT_MS
+from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary
+from kafkalab.analysis.telemetry.drops import EXPIRED_WINDOW, NULL_KEY, DroppedRecord, Drops
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.findings import Finding, FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.analysis.trace.activity import with_activity
 from kafkalab.analysis.trace.failures import with_failures
 from kafkalab.analysis.trace.ordering import in_time_order
 from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord, TraceSubject
 from kafkalab.analysis.trace.wording import reader_words, trace_lines
-from kafkalab.engine.telemetry.applications import ApplicationKey, ApplicationSummary
-from kafkalab.engine.telemetry.drops import EXPIRED_WINDOW, NULL_KEY, DroppedRecord, Drops
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionSummary, OffsetRange, PrintedException, RecordPosition
-from kafkalab.engine.telemetry.findings import Finding, FindingsKey, FindingsLevel, SkippedRange, SkippedRecords
 from kafkalab.engine.telemetry.ledger_reports import Given, WrittenRuns
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel, GroupMemberLevel, GroupOffsetKey, GroupOffsetLevel
 from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel, RangeInFlight, Setback

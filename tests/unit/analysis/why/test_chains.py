@@ -4,16 +4,16 @@ from typing import Any
 
 import pytest
 
+from kafkalab.analysis.telemetry.ledger import LedgerEntry, LedgerStep
+from kafkalab.analysis.telemetry.starvation import StarvationBegan
 from kafkalab.analysis.why.entries import trace_entry
 from kafkalab.analysis.why.errors import trace_error
 from kafkalab.analysis.why.history import EVENTS_PER_CLASS_MAX, EventHistory
 from kafkalab.analysis.why.tracer import STEPS_MAX, Tracer
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import AppliedRule, Rule, RuleChanged, RuleHit
-from kafkalab.engine.telemetry.starvation import StarvationBegan
 from kafkalab.engine.telemetry.voice import Voice
 
 CONTROLLER = 101

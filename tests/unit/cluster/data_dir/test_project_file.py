@@ -6,6 +6,8 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.analysis.remembered import ArrangedEdge, Arrangement, RememberedApplication, RememberedCrash, RememberedProject, RememberedRun
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.cluster.data_dir.json_file import UnusableFile
 from kafkalab.cluster.data_dir.project_file import (
     APPLICATIONS_MAX,
@@ -17,8 +19,6 @@ from kafkalab.cluster.data_dir.project_file import (
     read_project,
 )
 from kafkalab.cluster.saved.folders import copy_cluster, delete_cluster
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 
 FORMAT_1 = Path(__file__).with_name("project-format-1.json").read_bytes()
 ORDERS = ("topic", "orders")

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.cluster.errors import HostError, JarsMissing, JavaMissing
 from kafkalab.cluster.java.download import CENTRAL, fetch_jars, maven_repository
 from kafkalab.cluster.java.jars import class_path, megabytes_of, missing_jars, pinned_jars, remember_kafka_folder
 from kafkalab.cluster.java.runtime import JavaRuntime, find_java
 from kafkalab.engine.common.config.properties import parse_properties, properties_text
-from kafkalab.engine.telemetry.java import JavaKind
 from tests.support.fakes.java import JARS, JavaMachine
 
 CONNECT = JavaKind.CONNECT

@@ -6,9 +6,9 @@ from pathlib import Path
 import psutil
 import pytest
 
+from kafkalab.analysis.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.cluster.nodes.starvation import LOST_MAX_MS, RECOVERY_MS, StarvationDetector
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.lab.remote_host import RemoteClusterHost
 from tests.support.fakes.recording_sink import RecordingSink
 

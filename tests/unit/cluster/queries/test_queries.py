@@ -14,6 +14,7 @@ import pytest
 from confluent_kafka import Consumer, Producer
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.cluster.commands.cluster import COMMANDS
 from kafkalab.cluster.interface import QUERIES, ClusterProxy
 from kafkalab.cluster.processes.frames import encode_frame, read_frame
@@ -21,7 +22,6 @@ from kafkalab.cluster.queries.serialization import arguments_type, convert_argum
 from kafkalab.cluster.query import queries_of
 from kafkalab.cluster.runs.reports import RunReport
 from kafkalab.engine.telemetry.ring import Cursor
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 from kafkalab.lab.control.openapi import openapi_document
 from kafkalab.lab.control.records import RecordRoutes
 from kafkalab.lab.host_process import HOST_CALLS

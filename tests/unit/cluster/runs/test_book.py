@@ -6,15 +6,15 @@ from typing import Any
 
 import pytest
 
+from kafkalab.analysis.telemetry.evidence import ExceptionPrinted, PrintedException, RecordPosition
+from kafkalab.analysis.telemetry.runs import LINE_LENGTH_MAX, OUTPUT_LINES_MAX, OutputLine, OutputPrinted, Run, RunKey, RunStateChanged
 from kafkalab.cluster.commands.runs import RunCommands
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.runs import book as book_module
 from kafkalab.cluster.runs.book import RUNS_MAX, SILENCE_MS_MAX, RunBook
 from kafkalab.cluster.runs.names import runs_named
 from kafkalab.cluster.runs.reports import ReportedException, RunReply, RunReport
-from kafkalab.engine.telemetry.evidence import ExceptionPrinted, PrintedException, RecordPosition
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.runs import LINE_LENGTH_MAX, OUTPUT_LINES_MAX, OutputLine, OutputPrinted, Run, RunKey, RunStateChanged
 
 RUNNING = Run(id="a", name="billing.py", origin="run", state="running", started_ms=1.0, pid=7, pids=(7,), can_restart=True)
 EXITED = replace(RUNNING, state="exited", exit_status=1)

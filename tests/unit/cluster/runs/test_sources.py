@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation
 from kafkalab.cluster.runs import sources
 from kafkalab.cluster.runs.sources import FILE_BYTES_MAX, SEARCH_INTERVAL_S, SOURCE_LINE_LENGTH_MAX, Sources, with_source
-from kafkalab.engine.telemetry.evidence import CodeLocation
 from tests.support.printed_traces import exceptions_in
 
 

@@ -13,18 +13,18 @@ from confluent_kafka import Consumer, KafkaException
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, StackSample
+from kafkalab.analysis.telemetry.java import JavaState
+from kafkalab.analysis.telemetry.membership import ContactLost, ContactMade
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted
 from kafkalab.cluster.options import Isolation
 from kafkalab.cluster.watchers import event_log
 from kafkalab.cluster.watchers.event_log import PARTITION_LINES_MAX, EventLog
 from kafkalab.common.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, StackSample
-from kafkalab.engine.telemetry.java import JavaState
-from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.migration import DriverState, MigrationStep
 from kafkalab.engine.telemetry.rebalances import MemberStep
 from kafkalab.engine.telemetry.rules import AppliedRule, Rule
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.cluster import ClusterModel

@@ -11,12 +11,12 @@ from typer.testing import CliRunner
 from kafkalab import HostError, Lab
 from kafkalab.analysis.findings.diagnoses.membership import MissedHeartbeats
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved, MemberRemovalKey
 from kafkalab.analysis.wording import words_of
 from kafkalab.cli.main import commands
 from kafkalab.cluster.watchers import exited_members
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.applications import owners
-from kafkalab.engine.telemetry.exited_members import ExitedMemberRemoved, MemberRemovalKey
 from kafkalab.engine.telemetry.levels import ConnectionKey, GroupKey
 from kafkalab.engine.telemetry.voice import Voice
 from kafkalab.testing.pool import discard, start_lab

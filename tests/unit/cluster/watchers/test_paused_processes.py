@@ -2,11 +2,11 @@
 
 import pytest
 
+from kafkalab.analysis.telemetry.breakpoints import ClientProcessKey
 from kafkalab.cluster.watchers.paused_processes import GRACE_S, HELD_AFTER_S, PAUSED_AFTER_S, PausedProcesses
 from kafkalab.engine.common.holds import HeldClients
 from kafkalab.engine.server.applications.debuggers import ProcessReading
 from kafkalab.engine.telemetry import levels as lv
-from kafkalab.engine.telemetry.breakpoints import ClientProcessKey
 from kafkalab.engine.telemetry.view import LevelChanges
 
 PID = "4321"

@@ -2,11 +2,11 @@
 
 import pytest
 
+from kafkalab.analysis.telemetry.sleep import ClockSetBack, ComputerSlept
+from kafkalab.analysis.telemetry.starvation import StarvationBegan
 from kafkalab.cluster.nodes.starvation import StarvationDetector
 from kafkalab.cluster.watchers.sleep import ClockReading, SleepDetector
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from kafkalab.engine.telemetry.sleep import ClockSetBack, ComputerSlept
-from kafkalab.engine.telemetry.starvation import StarvationBegan
 
 HOUR_MS = 3_600_000
 

@@ -11,11 +11,11 @@ from pathlib import Path
 import psutil
 import pytest
 
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, InstanceSummary
+from kafkalab.analysis.telemetry.evidence import StackSampled
 from kafkalab.cluster.watchers.stacks import StackWatch
 from kafkalab.cluster.watchers.stacks_jvm import find_jvm
-from kafkalab.engine.telemetry.applications import ApplicationSummary, InstanceSummary
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import StackSampled
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from tests.support.waiting import wait_for
 

@@ -15,11 +15,11 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab, RequestRejected
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, TopicReads
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.cli.main import commands
 from kafkalab.cluster.queries.applications import ApplicationQueries
 from kafkalab.common.texts import translatable
-from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.records import exchange
 from kafkalab.records.finding import MatchReader
 from kafkalab.records.formats import RegistryAddress

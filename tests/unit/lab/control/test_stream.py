@@ -14,6 +14,7 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.analysis.recording.frames import decode_frames
+from kafkalab.analysis.telemetry.runs import OutputLine, Run
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.client.security import PLAINTEXT, ClientSecurity, ClusterAccess
 from kafkalab.cluster.errors import HostError, RequestRejected
@@ -23,7 +24,6 @@ from kafkalab.cluster.runs.reports import RunReport
 from kafkalab.engine.telemetry.events import NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import RulesKey
-from kafkalab.engine.telemetry.runs import OutputLine, Run
 from kafkalab.lab.control.client import ControlClient, ControlError
 from kafkalab.lab.control.discovery import lab_at
 from kafkalab.lab.control.mirror import LabMirror

@@ -12,10 +12,10 @@ from typer.testing import CliRunner
 
 from kafkalab import Lab
 from kafkalab.analysis.ledger.statement import GroupLedger, LedgerCount, TopicLedger
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, TopicReads
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
 from kafkalab.cli.main import commands
 from kafkalab.cluster.queries.serialization import encode
-from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicReads
 from kafkalab.lab.control.discovery import DIRECTORY_VARIABLE, Registration, running_labs
 from kafkalab.lab.control.text import result_text
 from kafkalab.testing.environment import variables_of

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
 from kafkalab.lab.control.text import result_text
 from tests.unit.analysis.findings.test_causes import finding
 

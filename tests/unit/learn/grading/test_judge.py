@@ -5,7 +5,7 @@ import json
 import pytest
 from msgspec.structs import replace
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.learn.exercises.exercise import BUILT_IN, find_exercise
 from kafkalab.learn.exercises.inputs import generate_input
 from kafkalab.learn.grading.comparison import Comparison

@@ -6,7 +6,7 @@ from itertools import product
 
 import pytest
 
-from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.analysis.telemetry.java import JavaKind
 from kafkalab.learn.lessons.catalogue import find_lesson
 from kafkalab.learn.lessons.play import LessonPlay
 from kafkalab.learn.lessons.reader import read_lesson

@@ -5,7 +5,7 @@ from contextlib import closing
 
 import pytest
 
-from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState
+from kafkalab.analysis.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState
 from kafkalab.learn.lessons.orders import read_order
 from kafkalab.learn.lessons.play import LessonPlay
 from kafkalab.learn.lessons.reader import read_lesson

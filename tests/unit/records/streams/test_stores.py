@@ -9,8 +9,8 @@ import pytest
 from confluent_kafka import Producer
 
 from kafkalab import HostError, Lab
+from kafkalab.analysis.telemetry.drops import DroppedRecord, ExpiredWindow
 from kafkalab.client.client import KafkaClient
-from kafkalab.engine.telemetry.drops import DroppedRecord, ExpiredWindow
 from kafkalab.engine.telemetry.streams import StreamsFacts
 from kafkalab.lab.control.text import result_text
 from kafkalab.records.formats import automatic

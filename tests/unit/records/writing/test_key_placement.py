@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.findings.partitioners import HASHES, hash_that_explains, likely_hashes
-from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicWrites
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, TopicWrites
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.writing.conventions import Conventions, KeyPlacement, TopicSchema
 from kafkalab.records.writing.producer import NewRecord

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.cluster.containers.docker.docker_cli import Container
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.runner.compose.events import Ending, Events
 from kafkalab.runner.compose.progress import ComposeOutput, ServiceImage
 from kafkalab.runner.compose.relay_run import describe_loss

@@ -12,8 +12,8 @@ from textwrap import dedent
 import pytest
 
 from kafkalab.analysis.output.exceptions import ExceptionReader
-from kafkalab.engine.telemetry.evidence import PrintedException
-from kafkalab.engine.telemetry.runs import OutputLine
+from kafkalab.analysis.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.runner.python_hook import PythonHook
 from tests.support.other_pythons import OLDEST_USER_PYTHON, require_python
 from tests.support.waiting import wait_for

@@ -10,7 +10,7 @@ from textwrap import dedent, indent
 
 import pytest
 
-from kafkalab.engine.telemetry.evidence import PrintedException
+from kafkalab.analysis.telemetry.evidence import PrintedException
 from kafkalab.runner.python_hook import PythonHook
 from tests.support.printed_traces import exceptions_in
 from tests.support.waiting import wait_for

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException
 from kafkalab.runner.python_hook.injected._kafkalab_hook.digests import digest
 from kafkalab.runner.python_hook.messages import Greeting, Report, ReportedException, ReportedFrame
 from kafkalab.runner.python_hook.sightings import SIGHTINGS_MAX, Sightings

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary, Status, TopicWrites
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, Status, TopicWrites
 from kafkalab.testing.audit.causes import with_cause
 from kafkalab.testing.audit.comparison import Comparison
 from kafkalab.testing.audit.progress import Work

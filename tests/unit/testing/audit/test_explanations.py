@@ -7,9 +7,9 @@ import pytest
 
 from kafkalab.analysis.applications.wording import write_line
 from kafkalab.analysis.ledger.statement import LedgerCount
+from kafkalab.analysis.telemetry.applications import ApplicationSummary, TopicWrites
 from kafkalab.cluster.new_topics import NewTopic
 from kafkalab.cluster.options import ClusterOptions
-from kafkalab.engine.telemetry.applications import ApplicationSummary, TopicWrites
 from kafkalab.testing.audit.comparison import Comparison
 from kafkalab.testing.audit.explanations import with_library_note, without_topic_hints
 from kafkalab.testing.audit.feed import Feed

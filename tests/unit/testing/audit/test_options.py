@@ -14,9 +14,9 @@ from typer.testing import CliRunner
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnoses.reading import SameOffset
 from kafkalab.analysis.findings.view import ClusterMirror
+from kafkalab.analysis.telemetry.findings import Severity
 from kafkalab.cli.main import commands
 from kafkalab.common.processes import collector
-from kafkalab.engine.telemetry.findings import Severity
 from kafkalab.testing.audit import auditor
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.verdicts import Run, Strike

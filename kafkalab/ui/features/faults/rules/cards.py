@@ -10,10 +10,10 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QHideEvent
 from PySide6.QtWidgets import QFrame, QMenu, QPushButton
 
-from kafkalab.engine.faults.as_test import as_test, plan_test
 from kafkalab.engine.telemetry.identity import applications_named
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import Rule, RuleState
+from kafkalab.lab.control.as_pytest import as_test, plan_test
 from kafkalab.lab.control.as_test import LANGUAGES, as_http_test
 from kafkalab.ui.bridge.calls import COMMANDS, call
 from kafkalab.ui.features.faults.rules.adding import FAULTS, add_rule

@@ -5,8 +5,8 @@ import pytest
 from kafkalab.analysis.applications.lifecycle import end
 from kafkalab.analysis.findings.kinds import DIAGNOSES
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
-from kafkalab.engine.telemetry.runs import RELAYS_RUN_ID
+from kafkalab.analysis.telemetry.evidence import OffsetRange, RecordPosition
+from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, REFUSED, Program, problems, receive
 from tests.unit.analysis.applications.world import WHO
 

@@ -4,7 +4,7 @@ import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import CrashSkipsRecord, QuitsAfterBatch
 from kafkalab.analysis.output.text_reader import read_text
-from kafkalab.engine.telemetry.findings import SkippedRange
+from kafkalab.analysis.telemetry.findings import SkippedRange
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, Program, problems, receive
 from tests.unit.analysis.applications.test_crash_loop import restart
 

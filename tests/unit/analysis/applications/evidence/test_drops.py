@@ -7,9 +7,9 @@ import pytest
 from kafkalab.analysis.applications.streams_evidence import RECORDS_MAX
 from kafkalab.analysis.findings.diagnoses.dropped_records import DroppedRecords
 from kafkalab.analysis.output.skipped_records import read_drop
+from kafkalab.analysis.telemetry.drops import DroppedRecord, ExpiredWindow
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted
 from kafkalab.engine.telemetry.client_reports import StreamsReport, SubtopologyDrops
-from kafkalab.engine.telemetry.drops import DroppedRecord, ExpiredWindow
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted
 from tests.unit.analysis.applications.evidence.test_exceptions import Program
 from tests.unit.analysis.applications.test_client_reports import Reporter
 from tests.unit.analysis.applications.test_crash_loop import restart

@@ -19,10 +19,10 @@ from kafkalab.analysis.recording.contents import (
 )
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
 from kafkalab.analysis.recording.secrets import QUOTING_PROGRAMS
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, RecordPosition, StackSample, StackSampled
-from kafkalab.engine.telemetry.findings import FindingsKey, FindingsLevel
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.evidence import CodeLocation, ExceptionPrinted, PrintedException, RecordPosition, StackSample, StackSampled
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run, RunKey
 from tests.unit.analysis.applications.world import Log
 
 LINE = CodeLocation("/shop/billing.py", 12, "charge", "/shop/billing.py", 12, ('RATES[order["currency"]]  # secret',))

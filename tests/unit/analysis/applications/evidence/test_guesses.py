@@ -6,8 +6,8 @@ from kafkalab.analysis.findings.causes import root_causes
 from kafkalab.analysis.findings.diagnoses.commits import NeverCommits
 from kafkalab.analysis.findings.diagnoses.progress import LagAtExit
 from kafkalab.analysis.findings.diagnoses.unfinished import NeverSent
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.evidence import RecordPosition
 from tests.unit.analysis.applications.evidence.test_exceptions import REFUSED, Program
 from tests.unit.analysis.requests.rows import row_of
 

@@ -6,8 +6,8 @@ import pytest
 
 from kafkalab.analysis.applications.evidence.contents import contents_of
 from kafkalab.analysis.applications.evidence.matching import find_match
+from kafkalab.analysis.telemetry.evidence import CodeLocation, PrintedException, RecordPosition
 from kafkalab.engine.record.batch import Record
-from kafkalab.engine.telemetry.evidence import CodeLocation, PrintedException, RecordPosition
 
 ORDER = {"id": "ORD-1", "number": 500, "currency": "EUR", "seat_count": 2, "address": {"city": "Oslo"}, "items": [{"sku": "a"}]}
 

@@ -5,8 +5,8 @@ import pytest
 from kafkalab.analysis.applications.evidence.contents import contents_of
 from kafkalab.analysis.applications.evidence.matching import find_match
 from kafkalab.analysis.applications.links import Link, RecordPart
+from kafkalab.analysis.telemetry.evidence import PrintedException, RecordPosition
 from kafkalab.engine.record.batch import Record
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition
 from tests.unit.analysis.applications.evidence.test_matching import match, order
 
 USUAL = Record(0, 0, b"k", b"v", (("tenant", b"a"),))

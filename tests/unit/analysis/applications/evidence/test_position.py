@@ -8,9 +8,9 @@ from types import SimpleNamespace
 import pytest
 
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
+from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.cli.run import _print_summary
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.testing.incidents import earlier_exception_lines
 from kafkalab.testing.report import application_lines
 from kafkalab.ui.model.core.evidence import short_headline

@@ -8,9 +8,9 @@ from kafkalab.analysis.applications.state import Retry
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.findings.diagnoses.printed_failures import RecordsDiscarded, RepeatedException
 from kafkalab.analysis.ranking import is_unproven
-from kafkalab.engine.telemetry.applications import ErrorCounts
-from kafkalab.engine.telemetry.evidence import OffsetRange, RecordPosition
-from kafkalab.engine.telemetry.findings import SkippedRange
+from kafkalab.analysis.telemetry.applications import ErrorCounts
+from kafkalab.analysis.telemetry.evidence import OffsetRange, RecordPosition
+from kafkalab.analysis.telemetry.findings import SkippedRange
 from kafkalab.engine.telemetry.levels import GroupOffsetKey, GroupOffsetLevel, TopicKey, TopicLevel
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, REFUSED, Program
 

@@ -10,9 +10,9 @@ from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.proof import ALREADY_COMMITTED
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
-from kafkalab.engine.telemetry.applications import ApplicationKey
-from kafkalab.engine.telemetry.evidence import PrintedException, RecordPosition, SecretMark, StackSample, StackSampled
-from kafkalab.engine.telemetry.runs import OutputLine, OutputPrinted
+from kafkalab.analysis.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.evidence import PrintedException, RecordPosition, SecretMark, StackSample, StackSampled
+from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, HELD_CHF, LINE, REFUSED, Program, orders
 from tests.unit.analysis.applications.evidence.test_matching import match, offsets, order
 from tests.unit.analysis.applications.evidence.test_position import NO_EMAIL, WITH_EMAIL, crash, named, program, summary_text

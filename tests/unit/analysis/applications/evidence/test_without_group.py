@@ -3,7 +3,7 @@
 import pytest
 
 from kafkalab.analysis.ranking import Rank
-from kafkalab.engine.telemetry.evidence import RecordPosition, StackSample, StackSampled
+from kafkalab.analysis.telemetry.evidence import RecordPosition, StackSample, StackSampled
 from tests.unit.analysis.applications.evidence.test_exceptions import LINE, problems
 
 RECORD = RecordPosition("orders", 0, 5)

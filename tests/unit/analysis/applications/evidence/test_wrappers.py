@@ -6,7 +6,7 @@ import pytest
 
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
-from kafkalab.engine.telemetry.applications import ApplicationKey
+from kafkalab.analysis.telemetry.applications import ApplicationKey
 from tests.support.printed_traces import DOTNET, JAVA, NODE, PYTHON, exceptions_in
 from tests.unit.analysis.applications.evidence.test_exceptions import REFUSED, Program
 

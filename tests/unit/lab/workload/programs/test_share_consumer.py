@@ -5,11 +5,11 @@ from contextlib import closing
 import pytest
 
 from kafkalab import Lab
+from kafkalab.analysis.telemetry.membership import ContactMade
 from kafkalab.cluster.attached.poller import Poller
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey
-from kafkalab.engine.telemetry.membership import ContactMade
 from kafkalab.lab.workload.orders import ClientCommands
 from kafkalab.lab.workload.programs.program import ProgramState
 from kafkalab.lab.workload.programs.roster import ProgramRoster

@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.evidence import SecretMark
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import SecretMark
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
 OUTPUT_LINES_MAX: Final = 2_000

@@ -6,9 +6,9 @@ reads the values from the marked text. A value that was never printed stays in t
 
 from typing import Final
 
+from kafkalab.analysis.telemetry.evidence import MarkedField, PrintedException, SecretMark, StackSample
+from kafkalab.analysis.telemetry.runs import OutputLine
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.engine.telemetry.evidence import MarkedField, PrintedException, SecretMark, StackSample
-from kafkalab.engine.telemetry.runs import OutputLine
 
 MARKS_MAX: Final = 100
 

@@ -2,7 +2,7 @@
 
 from typing import Final, Literal, NamedTuple
 
-from kafkalab.engine.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import RecordPosition
 
 DROPPED_RECORDS: Final = "dropped-records"
 """The kind of finding that reports them."""

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.evidence import CodeLocation, RecordPosition
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.evidence import CodeLocation, RecordPosition
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 
 FactKind = Literal["printed", "exception", "wrote", "committed", "aborted", "fetched-again", "exited"]

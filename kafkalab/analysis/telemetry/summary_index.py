@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Collection, Iterable
 
-from kafkalab.engine.telemetry.applications import ApplicationSummary
-from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import summary_name
 
 

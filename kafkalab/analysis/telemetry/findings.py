@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, OffsetRange
 from kafkalab.common.texts import one_line
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, OffsetRange
 from kafkalab.engine.telemetry.identity import recorded_name
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 

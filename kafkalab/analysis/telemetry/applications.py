@@ -5,16 +5,16 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Literal, NamedTuple
 
+from kafkalab.analysis.telemetry.breakpoints import ProcessState
+from kafkalab.analysis.telemetry.drops import Drops
+from kafkalab.analysis.telemetry.evidence import ExceptionSummary, StackSample
+from kafkalab.analysis.telemetry.findings import Finding
+from kafkalab.analysis.telemetry.ledger import LedgerLevel
 from kafkalab.common.texts import one_line
 from kafkalab.engine.common.values import ByFields
-from kafkalab.engine.telemetry.breakpoints import ProcessState
 from kafkalab.engine.telemetry.client_reports import StreamsReport
-from kafkalab.engine.telemetry.drops import Drops
-from kafkalab.engine.telemetry.evidence import ExceptionSummary, StackSample
-from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.identity import KnownBy, part_name
 from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
-from kafkalab.engine.telemetry.ledger import LedgerLevel
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, NodeReport
 from kafkalab.engine.telemetry.ring import FetchMatch
 
