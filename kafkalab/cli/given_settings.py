@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.cluster.containers.derived_listeners import has_listeners, lacks_listeners, with_derived_listeners
 from kafkalab.cluster.new_topics import parse_topics
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
 from kafkalab.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, ZOOKEEPER_KEYS, read_settings
 from kafkalab.engine.common.config import parse_key_value, read_properties
-from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
 
 _log = logging.getLogger(__name__)

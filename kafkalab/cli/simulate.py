@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.analysis.recording.file import open_command_line
+from kafkalab.client.config_providers import is_provider_setting
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.loggers import SILENT, set_cluster_log_level, silent_cluster
 from kafkalab.cluster.plan.ensemble import EnsembleOptions
@@ -23,7 +24,6 @@ from kafkalab.cluster.plan.settings import ensemble_settings, node_settings
 from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.common.texts import counted
 from kafkalab.engine.common.config import ConfigError, parse_key_value
-from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.zookeeper.ensemble.server.settings import ZooKeeperSettings
 from kafkalab.simulator.faults.nemesis import KINDS
 from kafkalab.simulator.faults.wide import WIDE_KINDS

@@ -53,8 +53,8 @@ class ClientSecurity:
     @classmethod
     def of_file(cls, path: str) -> Self:
         """Load a properties file and substitute its variables. An empty path means plaintext."""
+        from kafkalab.client.config_providers import fill_variables, is_provider_setting
         from kafkalab.engine.common.config import read_properties
-        from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 
         settings = read_properties(Path(path)) if path else ()
         used = {key: value for key, value, _ in settings if is_security_setting(key) or is_provider_setting(key)}

@@ -15,10 +15,10 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin
 
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.preset_faults import ALIASES as FAULT_ALIASES
 from kafkalab.common.switches import switch_value
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
-from kafkalab.engine.faults.classics import ALIASES as FAULT_ALIASES
 
 NodeId = Annotated[int, "node"]
 """A command argument that holds a node id."""

@@ -7,12 +7,12 @@ from collections.abc import Callable
 from functools import partial
 
 from kafkalab.analysis.applications.lag import partition_lag
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.analysis.offset_lag import offset_lag
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.snapshot import ClusterSnapshot, GroupSnapshot, PartitionSnapshot
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cells
 
 ReadRecords = Callable[[int, str, int, int, int], Cells]
 

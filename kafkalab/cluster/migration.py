@@ -1,4 +1,4 @@
-"""Runs the ZooKeeper migration steps (:mod:`kafkalab.engine.zookeeper.migration.steps`) on a live cluster.
+"""Runs the ZooKeeper migration steps (:mod:`kafkalab.cluster.migration_steps`) on a live cluster.
 
 A node's metadata mode is changed in ``cluster.json`` only while the node is down. As a result, a running node is always in the mode that
 the file specifies.
@@ -14,6 +14,16 @@ from typing import Final
 from kafkalab.cluster.data_dir.own_files import delete_node_files, paths_of_node
 from kafkalab.cluster.errors import ClusterStartError, HostError
 from kafkalab.cluster.health import why_never_ready, why_unhealthy
+from kafkalab.cluster.migration_steps import (
+    MigrationMove,
+    awaited_state,
+    has_reached,
+    is_final,
+    is_handing_back,
+    is_untouched,
+    next_move,
+    next_move_back,
+)
 from kafkalab.cluster.nodes.node_supervisor import DOWN, NodeSupervisor, wall_ms
 from kafkalab.cluster.plan.layout import ClusterPlan, listed, remembered_plan, replanned, with_changed_nodes
 from kafkalab.cluster.snapshot import active_controller
@@ -33,16 +43,6 @@ from kafkalab.engine.telemetry.migration import (
     MigrationStepBegan,
 )
 from kafkalab.engine.telemetry.view import LevelView
-from kafkalab.engine.zookeeper.migration.steps import (
-    MigrationMove,
-    awaited_state,
-    has_reached,
-    is_final,
-    is_handing_back,
-    is_untouched,
-    next_move,
-    next_move_back,
-)
 
 _log = logging.getLogger(__name__)
 

@@ -7,6 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import Final, Literal
 
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.cluster.control_options import ControlOptions, check_port
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.new_topics import NewTopic
@@ -20,7 +21,6 @@ from kafkalab.cluster.plan.relay import RelaySetup
 from kafkalab.cluster.secure.folder import is_marked_secure
 from kafkalab.common.endpoints import LOCALHOST
 from kafkalab.common.texts import translatable
-from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.protocol.names import UnknownName
 from kafkalab.engine.protocol.releases import release_named
 

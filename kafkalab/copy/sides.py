@@ -6,12 +6,12 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple, Self
 
+from kafkalab.client.config_providers import fill_variables, is_provider_setting
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.common.texts import joined, translatable
 from kafkalab.copy.client import CopyClient
 from kafkalab.engine.common.config import read_properties
-from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 from kafkalab.records.formats.base import RegistryAddress
 from kafkalab.records.formats.registry import parse_address
 

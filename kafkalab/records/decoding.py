@@ -7,13 +7,13 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config.secrets import is_secret_config
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
-from kafkalab.engine.protocol import record_json
 from kafkalab.engine.protocol.metadata_records import CONFIG_BROKER
 from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+from kafkalab.records import internal_json as record_json
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatChoice, FormatKind, decode_or_guess, guess, open_format
 from kafkalab.records.record import ListedRecord, TransactionStatus

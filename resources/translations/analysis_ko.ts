@@ -2,17 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
-    <name>kafkalab/common/amounts.py</name>
-    <message>
-      <source>“{text}” is not a whole number.</source>
-      <translation>“{text}” 값은 정수가 아닙니다.</translation>
-    </message>
-    <message>
-      <source>“{text}” is not a valid size. Use a value such as 500 kB, 10 MB or 1 GiB.</source>
-      <translation>“{text}” 값은 올바른 크기가 아닙니다. 500 kB, 10 MB, 1 GiB처럼 입력하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/analysis/applications/consumers.py</name>
     <message>
       <source>It has made no progress since a cluster fault.</source>
@@ -4291,6 +4280,29 @@
     <message>
       <source>was stopped</source>
       <translation>중지됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/analysis/telemetry/runs.py</name>
+    <message>
+      <source>{program} was killed, because it did not exit in time.</source>
+      <translation>{program}이(가) 제한 시간 안에 종료되지 않아 강제 종료했습니다.</translation>
+    </message>
+    <message>
+      <source>{program} did not exit in time, and was ended through its launcher.</source>
+      <translation>{program}이(가) 제한 시간 안에 종료되지 않아 런처를 통해 종료했습니다.</translation>
+    </message>
+    <message>
+      <source>{program} was killed, because Ctrl+C could not be sent to it.</source>
+      <translation>{program}에 Ctrl+C를 보낼 수 없어 강제 종료했습니다.</translation>
+    </message>
+    <message>
+      <source>{program} was killed, because it was still running after repeated signals.</source>
+      <translation>{program}이(가) 시그널을 여러 번 받고도 계속 실행되어 강제 종료했습니다.</translation>
+    </message>
+    <message>
+      <source>{program} has stopped. Its launcher started it again, and that process was killed.</source>
+      <translation>{program}이(가) 중지되었습니다. 런처가 다시 시작한 프로세스는 강제 종료했습니다.</translation>
     </message>
   </context>
   <context>

@@ -180,33 +180,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/common/acl_input.py</name>
-    <message>
-      <source>Names in an ACL must not exceed 32,767 bytes.</source>
-      <translation>ACL의 이름은 최대 32,767바이트입니다.</translation>
-    </message>
-    <message>
-      <source>Enter a principal such as User:alice, or User:* for all users.</source>
-      <translation>주체는 User:alice처럼 입력하세요. 모든 사용자는 User:*입니다.</translation>
-    </message>
-    <message>
-      <source>The * wildcard only works as the entire resource name. To match a prefix, remove the * and use a prefixed ACL.</source>
-      <translation>* 와일드카드는 리소스 이름 전체로만 쓸 수 있습니다. 접두사로 일치시키려면 *를 빼고 접두사 ACL을 사용하세요.</translation>
-    </message>
-    <message>
-      <source>The host must be an IP address, a range such as 10.0.0.0/8, or * for all: Kafka does not match host names.</source>
-      <translation>호스트는 IP 주소, 10.0.0.0/8 같은 범위, 또는 전체를 뜻하는 *여야 합니다. Kafka는 호스트 이름을 비교하지 않습니다.</translation>
-    </message>
-    <message>
-      <source>Enter this host as {host}. Kafka compares hosts as strings, so other forms of the address do not match.</source>
-      <translation>Kafka는 호스트를 문자열로 비교합니다. {host} 형식으로 입력하세요.</translation>
-    </message>
-    <message>
-      <source>{word!r} is not one of {choices}.</source>
-      <translation>{word!r}은(는) {choices} 중 하나가 아닙니다.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/engine/common/config/broker_docs.py</name>
     <message>
       <source>The largest record batch that is accepted, in bytes, after compression. Topics can override it with max.message.bytes.</source>
@@ -812,61 +785,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/faults/classics.py</name>
-    <message>
-      <source>Lost response</source>
-      <translation>응답 유실</translation>
-    </message>
-    <message>
-      <source>A batch is written, but the response is lost. Without idempotence, the retry creates duplicates.</source>
-      <translation>배치는 기록되고 응답은 유실됩니다. 멱등성이 없으면 재시도로 중복 기록됩니다.</translation>
-    </message>
-    <message>
-      <source>Failed commit</source>
-      <translation>커밋 실패</translation>
-    </message>
-    <message>
-      <source>An offset commit fails with REBALANCE_IN_PROGRESS.</source>
-      <translation>오프셋 커밋이 REBALANCE_IN_PROGRESS로 실패합니다.</translation>
-    </message>
-    <message>
-      <source>Expired session</source>
-      <translation>세션 만료</translation>
-    </message>
-    <message>
-      <source>The coordinator removes the member from the group when the next heartbeat arrives. The member loses its partitions and must rejoin.</source>
-      <translation>코디네이터가 다음 하트비트에서 멤버를 제거합니다. 멤버는 파티션을 잃고 다시 참여해야 합니다.</translation>
-    </message>
-    <message>
-      <source>Fenced producer</source>
-      <translation>프로듀서 펜싱</translation>
-    </message>
-    <message>
-      <source>Another producer takes over the transactional id just before the transaction ends, so the transaction is aborted.</source>
-      <translation>트랜잭션이 끝나기 직전에 다른 프로듀서가 트랜잭션 ID를 가져가 트랜잭션이 중단됩니다.</translation>
-    </message>
-    <message>
-      <source>Moved leader</source>
-      <translation>리더 이동</translation>
-    </message>
-    <message>
-      <source>A request to a partition's leader fails with NOT_LEADER_OR_FOLLOWER. The client must refresh its metadata.</source>
-      <translation>파티션 리더로 보낸 요청이 NOT_LEADER_OR_FOLLOWER로 실패합니다. 클라이언트는 메타데이터를 갱신해야 합니다.</translation>
-    </message>
-    <message>
-      <source>Moved coordinator</source>
-      <translation>코디네이터 이동</translation>
-    </message>
-    <message>
-      <source>A request to a coordinator fails with NOT_COORDINATOR. The client must rediscover the coordinator.</source>
-      <translation>코디네이터로 보낸 요청이 NOT_COORDINATOR로 실패합니다. 클라이언트는 코디네이터를 다시 찾아야 합니다.</translation>
-    </message>
-    <message>
-      <source>Unknown fault '{name}'. Did you mean {nearest}? Available faults: {names}.</source>
-      <translation>'{name}' 장애는 없습니다. 혹시 {nearest}인가요? 전체: {names}.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/engine/faults/held_fields.py</name>
     <message>
       <source>The request has more than one field named {name}. Specify a path, such as {path}.</source>
@@ -1468,29 +1386,6 @@
     <message>
       <source>held for {duration}</source>
       <translation>{duration} 동안 보류</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/analysis/telemetry/runs.py</name>
-    <message>
-      <source>{program} was killed, because it did not exit in time.</source>
-      <translation>{program}이(가) 제한 시간 안에 종료되지 않아 강제 종료했습니다.</translation>
-    </message>
-    <message>
-      <source>{program} did not exit in time, and was ended through its launcher.</source>
-      <translation>{program}이(가) 제한 시간 안에 종료되지 않아 런처를 통해 종료했습니다.</translation>
-    </message>
-    <message>
-      <source>{program} was killed, because Ctrl+C could not be sent to it.</source>
-      <translation>{program}에 Ctrl+C를 보낼 수 없어 강제 종료했습니다.</translation>
-    </message>
-    <message>
-      <source>{program} was killed, because it was still running after repeated signals.</source>
-      <translation>{program}이(가) 시그널을 여러 번 받고도 계속 실행되어 강제 종료했습니다.</translation>
-    </message>
-    <message>
-      <source>{program} has stopped. Its launcher started it again, and that process was killed.</source>
-      <translation>{program}이(가) 중지되었습니다. 런처가 다시 시작한 프로세스는 강제 종료했습니다.</translation>
     </message>
   </context>
   <context>

@@ -222,7 +222,7 @@ def picture() -> None:
 
     from PySide6.QtWidgets import QApplication, QWidget
 
-    from kafkalab.engine.log.cells import Cells
+    from kafkalab.analysis.log_cells import Cells
     from kafkalab.engine.telemetry.outlines import TransactionRange
     from kafkalab.ui.model.cluster import ClusterModel
     from kafkalab.ui.model.log_view.viewport import Fit

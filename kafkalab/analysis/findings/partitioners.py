@@ -6,8 +6,8 @@ from typing import Final
 
 from kafkalab.analysis.findings.libraries import DOTNET, KAFKA_GO, LIBRDKAFKA, SARAMA, library_named
 from kafkalab.analysis.telemetry.applications import ApplicationSummary
+from kafkalab.client.partitioner import partition_of
 from kafkalab.common.texts import translatable
-from kafkalab.engine.record.partitioner import partition_of
 
 MURMUR2: Final = "murmur2"
 CRC32: Final = "CRC32"

@@ -8,13 +8,13 @@ from math import inf
 from operator import attrgetter
 from typing import Final
 
+from kafkalab.analysis.log_cells import CELLS_MAX, KEY_BYTES_MAX, VALUE_BYTES_MAX
 from kafkalab.analysis.requests.commits import COMMIT_APIS, TransactionEnd, commits_in, ends_in, settled
 from kafkalab.analysis.requests.history import RequestHistory, merged
 from kafkalab.analysis.requests.partitions import partitions_in, partitions_of
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.requests.transfers import Commit, Content, Read, Transfers, Write
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.log.cells import CELLS_MAX, KEY_BYTES_MAX, VALUE_BYTES_MAX
 from kafkalab.engine.protocol.apis import ApiKey, ApiRole, apis_with
 from kafkalab.engine.record.batch import Record
 from kafkalab.engine.telemetry.ring import TROUBLE_KIND, Cursor, RingUpdate

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.cluster.acl_input import checked, parse_acl
 from kafkalab.cluster.command import command
 from kafkalab.cluster.commands.wire import TIMEOUT_S
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
-from kafkalab.engine.common.acl_input import checked, parse_acl
 from kafkalab.engine.common.acls import WILDCARD, Acl, AclFilter
 
 if TYPE_CHECKING:

@@ -7,9 +7,9 @@ from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.command import FAULTS, NodeId, Settings, Spoken, command
 from kafkalab.cluster.errors import HostError, RuleRejected
 from kafkalab.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, check_timeout, held_in, refusing
+from kafkalab.cluster.preset_faults import CLASSICS, classic_named, classic_rule
 from kafkalab.cluster.query import query
 from kafkalab.common.texts import translatable
-from kafkalab.engine.faults.classics import CLASSICS, classic_named, classic_rule
 from kafkalab.engine.faults.rule_book import Release
 from kafkalab.engine.faults.rule_checks import DROPS, InvalidRule, checked, checked_error
 from kafkalab.engine.protocol.names import api_named

@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from kafkalab.client.config_providers import has_variable
 from kafkalab.cluster.containers.env_file import read_variables
 from kafkalab.cluster.new_topics import NewTopic, parse_topics
 from kafkalab.cluster.plan.listeners import (
@@ -29,7 +30,6 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, Property
 from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.properties import parse_pasted_value
-from kafkalab.engine.common.config.providers import has_variable
 from kafkalab.engine.security.jaas import JAAS_CONFIG, LoginModule, module_of
 
 _log = logging.getLogger(__name__)

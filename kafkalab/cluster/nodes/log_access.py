@@ -6,6 +6,7 @@ from concurrent.futures import CancelledError
 from functools import partial
 from typing import Any, Final, NamedTuple
 
+from kafkalab.analysis.log_cells import PIECE_BYTES, Cells, read_cells
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.nodes.node_supervisor import NodeSupervisor, RunState
@@ -13,7 +14,6 @@ from kafkalab.cluster.processes.child_process import ChildEnded
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import PIECE_BYTES, Cells, read_cells
 from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.engine.record.batch import HEADER_BYTES, read_header
 from kafkalab.engine.replica.upkeep import ReplicaUpkeep, UpkeepRefused

@@ -15,6 +15,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.own_addresses import is_own_address, network_address
 from kafkalab.cluster.plan.ports import PORT_MAX
@@ -31,7 +32,6 @@ from kafkalab.common.endpoints import (
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.lists import list_items, split_like_java
-from kafkalab.engine.common.config.providers import fill_variables
 
 LISTENERS: Final = "listeners"
 ADVERTISED: Final = "advertised.listeners"

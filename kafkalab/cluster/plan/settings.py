@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Final
 
+from kafkalab.client.config_providers import fill_variables, has_variable, is_provider_setting
 from kafkalab.cluster.plan.ensemble import SERVER_DEFAULTS, SERVER_KEYS
 from kafkalab.cluster.plan.listeners import AUTHORIZER, LISTENER_KEYS, LISTENERS
 from kafkalab.engine.common.config import (
@@ -22,7 +23,6 @@ from kafkalab.engine.common.config import (
 )
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
 from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, STANDARD_AUTHORIZER
-from kafkalab.engine.common.config.providers import fill_variables, has_variable, is_provider_setting
 
 _log = logging.getLogger(__name__)
 

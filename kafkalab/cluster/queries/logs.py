@@ -6,8 +6,8 @@ from kafkalab.cluster.query import query
 from kafkalab.engine.log.pieces import LogPiece
 
 if TYPE_CHECKING:
+    from kafkalab.analysis.log_cells import Cells
     from kafkalab.cluster.nodes.log_access import LogAccess
-    from kafkalab.engine.log.cells import Cells
 
 
 class LogQueries:

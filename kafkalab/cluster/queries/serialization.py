@@ -18,6 +18,7 @@ from typing import Annotated, Any, ClassVar, Final, Literal, NamedTuple, Union, 
 import msgspec
 
 from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
 from kafkalab.analysis.telemetry.findings import Finding
@@ -30,7 +31,6 @@ from kafkalab.cluster.nodes.rule_control import AddedRule
 from kafkalab.cluster.query import Query
 from kafkalab.common.listing import Listing
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.rules import RuleState
 

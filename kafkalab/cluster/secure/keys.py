@@ -13,12 +13,12 @@ from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
 
 from kafkalab.client.login import AUTHORITY_FILE, JKS_FILE, MECHANISM, PKCS12_FILE, SCRAM_MODULE, Login
 from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.cluster.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, write_file
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.config.properties import properties_text
 from kafkalab.engine.security.jaas import LoginModule
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.stores import read_file, read_key
 

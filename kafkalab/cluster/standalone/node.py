@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.plan.layout import BROKER, CONTROLLER
 from kafkalab.cluster.plan.listeners import (
@@ -42,7 +43,6 @@ from kafkalab.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, E
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, BrokerConfig, ConfigError, refuse_promises_of_safety
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
-from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.ids import ZERO_UUID
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.log.disk.storage import StorageError

@@ -33,7 +33,7 @@ def _hold_on_node(clients: HeldClients, node: KafkaNode) -> None:
 
 def _probe_of(pid: int) -> Probe:
     # Importing psutil would slow down the cluster's start.
-    from kafkalab.engine.server.applications.debuggers import ProcessProbe
+    from kafkalab.cluster.watchers.debuggers import ProcessProbe
 
     return ProcessProbe(pid)
 

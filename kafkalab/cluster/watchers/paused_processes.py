@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, Gro
 from kafkalab.engine.telemetry.view import LevelChanges
 
 if TYPE_CHECKING:
-    from kafkalab.engine.server.applications.debuggers import ProcessReading
+    from kafkalab.cluster.watchers.debuggers import ProcessReading
 
 PAUSED_AFTER_S: Final = 6.0
 """A process with a debugger counts as paused after this much silence. A busy consumer may send only a heartbeat every 5 seconds."""

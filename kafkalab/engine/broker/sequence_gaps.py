@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Final, NamedTuple, cast
 
-from kafkalab.engine.broker.rules.intercepted import InterceptedRequest
+from kafkalab.engine.broker.intercepted import InterceptedRequest
 from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.faults.subjects import RuleSubject

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from itertools import product
 from typing import Final
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.learn.exercises.inputs import InputRecord
 from kafkalab.learn.exercises.spec import ExerciseSpec
 from kafkalab.learn.grading.observation import Observation

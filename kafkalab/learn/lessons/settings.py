@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from typing import Final
 
+from kafkalab.client.config_providers import has_variable
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import BROKER_CONFIGS, TOPIC_CONFIGS, ConfigDefinition, ConfigError, ConfigType
 from kafkalab.engine.common.config.broker_definitions import DYNAMIC_ONLY_CONFIGS, ZOOKEEPER_CONFIGS
-from kafkalab.engine.common.config.providers import has_variable
 from kafkalab.engine.common.config.topic_definitions import ZOOKEEPER_TOPIC_CONFIGS
 from kafkalab.learn.lessons.errors import unknown_word
 

@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import MAYBE_APPENDED, AuthenticationFailed, BrokerError, ClientError, Throttled, Unreachable, check
 from kafkalab.client.metadata import TopicMetadata
+from kafkalab.client.partitioner import partition_of
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.bodies import produce_body
 from kafkalab.engine.record.batch import SEQUENCE_MAX, Record, build_batch
-from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.records.record import Headers
 from kafkalab.records.writing.partitioners import KeylessPartitioner, RoundRobin
 

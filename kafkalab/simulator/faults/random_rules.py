@@ -7,7 +7,7 @@ from dataclasses import replace
 from random import Random
 from typing import Final
 
-from kafkalab.engine.faults.classics import CLASSICS
+from kafkalab.cluster.preset_faults import CLASSICS
 from kafkalab.engine.faults.subjects import conditions_of
 from kafkalab.engine.protocol.names import api_named
 from kafkalab.engine.telemetry.rules import Rule

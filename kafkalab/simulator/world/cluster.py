@@ -6,13 +6,13 @@ from random import Random
 from typing import Final
 
 from kafkalab.cluster.commands.cluster import setting_text
+from kafkalab.cluster.data_dir.formatter import Formatter
 from kafkalab.common.endpoints import CONTROLLER_LISTENER
 from kafkalab.engine.common.ids import OFFSETS_TOPIC, random_uuid, uuid_to_text
 from kafkalab.engine.coordinator.partitioning import partition_of
 from kafkalab.engine.faults.rule_book import RuleBook
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.raft.voters import KRAFT_VERSION_MAX, Voter, VoterKey, VoterSet
-from kafkalab.engine.server.formatter import Formatter
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.simulator.world.environment import READY_WITHIN_MS, SimEnvironment
 from kafkalab.simulator.world.loop import Address

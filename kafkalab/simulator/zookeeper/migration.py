@@ -1,5 +1,5 @@
 """A simulated operator that migrates the cluster to KRaft, or rolls the migration back partway through. The steps are defined in
-:mod:`kafkalab.engine.zookeeper.migration.steps`.
+:mod:`kafkalab.cluster.migration_steps`.
 
 Unlike ``migrate_to_kraft``, the operator does not wait for all partitions to be in sync, because they rarely are while faults are being
 injected. The migration cannot rely on that wait for safety anyway, since a fault could occur right after it.
@@ -10,8 +10,8 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.analysis.telemetry.membership import NodeRemoved
+from kafkalab.cluster.migration_steps import MigrationMove, awaited_state, has_reached, next_move, next_move_back
 from kafkalab.engine.telemetry.migration import ClusterModes, MigrationKey, MigrationLevel, MigrationStep
-from kafkalab.engine.zookeeper.migration.steps import MigrationMove, awaited_state, has_reached, next_move, next_move_back
 from kafkalab.simulator.world.machine import WALL_START_MS
 from kafkalab.simulator.zookeeper.faults import ZooKeeperNemesis
 from kafkalab.simulator.zookeeper.invariants import ZooKeeperInvariants

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Final
 
-from kafkalab.engine.faults.classics import classic_rule
+from kafkalab.cluster.preset_faults import classic_rule
 from kafkalab.engine.protocol.apis import ApiRole, api_names_with
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.rules import Rule

@@ -10,12 +10,12 @@ from typing import Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError
+from kafkalab.client.partitioner import partition_of
 from kafkalab.client.topics import write_first
 from kafkalab.cluster.admin import CLIENT_ID
 from kafkalab.cluster.new_topics import NewTopic, create_missing
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.record.batch import Record, build_batch
-from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.records.files.samples import read_samples
 from kafkalab.records.formats import FormatError

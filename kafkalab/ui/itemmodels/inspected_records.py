@@ -1,7 +1,7 @@
 """Inspector content for a selected record. Does not depend on Qt."""
 
+from kafkalab.analysis.log_cells import Cells, RecordCell
 from kafkalab.analysis.trace.results import TracedRecord
-from kafkalab.engine.log.cells import Cells, RecordCell
 from kafkalab.records.times import format_time
 from kafkalab.ui.itemmodels.inspected import Fact
 from kafkalab.ui.itemmodels.traced_records import shown_readers, why_no_readers, writer_link

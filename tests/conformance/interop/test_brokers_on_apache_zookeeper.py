@@ -14,8 +14,8 @@ from kazoo.client import KazooClient
 from kafkalab.client import acls, configs, reassignments, topics
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.acl_input import parse_acl
 from kafkalab.cluster.standalone.node import single_node_spec
-from kafkalab.engine.common.acl_input import parse_acl
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.node_runner import NodeRunner

@@ -12,9 +12,9 @@ from kafkalab import Lab
 from kafkalab.client.connection import ClientConnection
 from kafkalab.client.errors import AuthenticationFailed
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.tls.authority import Authority
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
 from tests.support.apache.apache_tools import Tools
 from tests.support.clients.steady_load import Load

@@ -15,6 +15,7 @@ from kafkalab import Lab
 from kafkalab.client.connection import ClientConnection
 from kafkalab.client.errors import AuthenticationFailed, ClientError
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
@@ -22,7 +23,6 @@ from kafkalab.engine.security.mechanism import MECHANISMS
 from kafkalab.engine.security.oauthbearer import OAuthBearerClient
 from kafkalab.engine.security.plain import PlainClient
 from kafkalab.engine.security.scram import ScramClient
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.contexts import client_context
 from tests.support.clients.consuming import take
 from tests.support.clients.raw_client import RawClient

@@ -15,13 +15,13 @@ from confluent_kafka import Producer
 from kafkalab import Lab
 from kafkalab.client.errors import AuthenticationFailed, ClientError
 from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.oauthbearer import OAuthBearerClient
 from kafkalab.engine.security.plain import PlainClient
 from kafkalab.engine.server.secured import accepted
-from kafkalab.engine.tls.authority import Authority
 from tests.support.clients.raw_client import RawClient, exchange
 from tests.support.clusters.secured_listeners import (
     AUTHORITY,

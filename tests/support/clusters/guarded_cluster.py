@@ -14,7 +14,7 @@ from typing import Any, Final
 import pytest
 
 from kafkalab.client.acls import creation_body, filter_body
-from kafkalab.engine.common.acl_input import parse_acl
+from kafkalab.cluster.acl_input import parse_acl
 from kafkalab.engine.common.acls import OPERATIONS, Acl, AclFilter, ResourceType
 from kafkalab.engine.common.config.broker_definitions import STANDARD_AUTHORIZER
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey

@@ -11,13 +11,13 @@ from joserfc import jwk, jwt
 from kafkalab import Lab
 from kafkalab.client.connection import ClientConnection
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.metadata.scram_arguments import SCRAM_MECHANISMS
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.security.jaas import LoginModule, module_of
 from kafkalab.engine.security.mechanism import MECHANISMS
 from kafkalab.engine.telemetry.events import HandshakeFailed
-from kafkalab.engine.tls.authority import Authority
 from tests.support.waiting import WAIT_S, wait_for
 
 HOST: Final = "127.0.0.1"

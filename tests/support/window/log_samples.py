@@ -2,9 +2,9 @@
 
 from typing import Any, Final
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerEntry, LedgerKind, LedgerStep
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.outlines import EpochStart, OutlineKey, OutlineLevel
 from kafkalab.ui.model.cluster import ClusterModel

@@ -10,7 +10,7 @@ from PySide6.QtGui import QWheelEvent
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.log.cells import Cells
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.links import Link

@@ -15,9 +15,9 @@ from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import AuthenticationFailed, ClientError
 from kafkalab.client.security import ClientSecurity
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.security.jaas import module_of
 from kafkalab.engine.security.sasl_client import unsecured_token
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.identity_provider import TOKEN_URL
 
 pytestmark = [pytest.mark.integration, pytest.mark.expects_warnings]  # Brokers log each rejected client.

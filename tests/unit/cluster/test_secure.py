@@ -17,12 +17,12 @@ from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.layout import remembered_plan
 from kafkalab.cluster.saved.folders import copy_cluster, delete_cluster
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.cluster.secure.folder import AUTHORITY_KEY_FILE, FOLDER_NAME
 from kafkalab.cluster.secure.keys import Keys, password_of
 from kafkalab.common.endpoints import address_text
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.stores import read_key
 from tests.support.waiting import wait_for
 

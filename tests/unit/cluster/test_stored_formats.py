@@ -12,7 +12,7 @@ from kafkalab import Lab
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.saved.entry import SavedCluster
 from kafkalab.cluster.saved.library import Library
-from kafkalab.engine.tls.authority import RENEWAL_MARGIN
+from kafkalab.cluster.secure.authority import RENEWAL_MARGIN
 from tests.support.archives import unpack
 
 KEYS = Path(__file__).parent / "folders" / "keys-1897e5f.tar.xz"

@@ -7,8 +7,8 @@ import pytest
 
 from kafkalab.cli.tools.frame.call import load_properties
 from kafkalab.cli.tools.operations.input_files import read_text
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.common.text_files import as_utf8, input_lines
-from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.security.jaas import jaas_sections_of
 from kafkalab.engine.tls.identity_provider import TOKEN_URL, fetch_token
 from kafkalab.engine.tls.stores import read_file

@@ -133,8 +133,8 @@ def _headers(message: Any) -> list[tuple[str, bytes | None]]:
 def _coordinator_formatter(topic: str, shown: Container[int], end: str) -> Formatter:
     from kafkalab.cli.tools.dump_log.decoders import COORDINATOR_RECORDS
     from kafkalab.engine.protocol.primitives import DecodeError
-    from kafkalab.engine.protocol.record_json import decode_coordinator_record
     from kafkalab.engine.protocol.record_parts import UnknownRecordType
+    from kafkalab.records.internal_json import decode_coordinator_record
 
     def write(message: Any) -> bytes:
         if message.key() is None:

@@ -11,7 +11,12 @@ from kafkalab.engine.common.ids import METADATA_TOPIC, OFFSETS_TOPIC, SHARE_GROU
 from kafkalab.engine.protocol.layout import Schema
 from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS
 from kafkalab.engine.protocol.primitives import DecodeError
-from kafkalab.engine.protocol.record_json import (
+from kafkalab.engine.protocol.record_parts import RecordTypes, UnknownRecordType
+from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
+from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
+from kafkalab.engine.record.batch import Record
+from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
+from kafkalab.records.internal_json import (
     KRAFT_VERSION,
     KRAFT_VOTERS,
     LEADER_CHANGE,
@@ -21,11 +26,6 @@ from kafkalab.engine.protocol.record_json import (
     decode_message,
     decode_metadata_record,
 )
-from kafkalab.engine.protocol.record_parts import RecordTypes, UnknownRecordType
-from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
-from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
-from kafkalab.engine.record.batch import Record
-from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
 
 Decode = Callable[[Record], tuple[str | None, str | None]]
 """A function that returns a record's key and payload as text. It returns None for a part that should not be printed."""

@@ -111,9 +111,9 @@ class ToolCall(Arguments):
         if not any("${" in value or key.startswith("config.providers") for key, value in properties.items()):
             return properties
         # Imported lazily, because importing the config package loads all config definitions.
+        from kafkalab.client.config_providers import fill_variables
         from kafkalab.client.security import is_security_setting
         from kafkalab.engine.common.config.definition import ConfigError
-        from kafkalab.engine.common.config.providers import fill_variables
 
         def on_unfilled(error: ConfigError) -> None:
             if is_security_setting(error.key):

@@ -8,16 +8,16 @@ from pathlib import Path
 from random import SystemRandom
 from typing import Final
 
+from kafkalab.cli.tools.storage.initial_voters import parse_initial_voters
+from kafkalab.client.config_providers import fill_variables, is_provider_setting
+from kafkalab.cluster.data_dir.formatter import Formatter, StorageFormatError
 from kafkalab.engine.common.config import BrokerConfig, ConfigError, read_properties
-from kafkalab.engine.common.config.providers import fill_variables, is_provider_setting
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
 from kafkalab.engine.common.metadata_versions import MetadataVersion, metadata_version_named, names_of_metadata_versions
 from kafkalab.engine.log.disk.storage import FileStorage, StorageError
 from kafkalab.engine.metadata.scram_arguments import parse_scram_argument
 from kafkalab.engine.protocol.metadata_records import UserScramCredentialRecord
-from kafkalab.engine.raft.initial_voters import parse_initial_voters
 from kafkalab.engine.raft.voters import VoterSet
-from kafkalab.engine.server.formatter import Formatter, StorageFormatError
 
 SALT_BYTES: Final = 16
 _READ_KEYS: Final = (

@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.client.config_providers import PROVIDERS, has_variable
 from kafkalab.cluster.containers.compose.document import ComposeError
 from kafkalab.cluster.containers.compose.mounts import UNKNOWN
 from kafkalab.cluster.containers.compose.report import NAMES_SHOWN_MAX, Report
@@ -26,7 +27,6 @@ from kafkalab.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, TYPO_
 from kafkalab.common.texts import translatable
 from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError, find_definition, nearest_names
 from kafkalab.engine.common.config.broker_config import check_kraft_bounds
-from kafkalab.engine.common.config.providers import PROVIDERS, has_variable
 from kafkalab.engine.common.config.without_effect import settings_without_effect
 from kafkalab.engine.security.jaas import JAAS_CONFIG
 

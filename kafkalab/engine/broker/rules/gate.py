@@ -11,9 +11,9 @@ from itertools import takewhile
 from typing import Final, cast
 
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.intercepted import Body, Handle, InterceptedRequest, RuledConnection
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.rules.evictions import expire_member, fence_producer
-from kafkalab.engine.broker.rules.intercepted import Body, Handle, InterceptedRequest, RuledConnection
 from kafkalab.engine.broker.sequence_gaps import SequenceGaps
 from kafkalab.engine.broker.services import BrokerServices, Services
 from kafkalab.engine.common.errors import Errors

@@ -10,7 +10,7 @@ from typing import Final
 
 from confluent_kafka import KafkaError, KafkaException, Message, Producer
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.lab.workload.pacing import Pace
 from kafkalab.lab.workload.programs.buffer_watch import BufferWatch
 from kafkalab.lab.workload.programs.order_records import BUILT_IN_CUSTOMERS, order_text

@@ -5,7 +5,7 @@ from functools import partial
 from itertools import product
 from typing import Any, Final, NamedTuple
 
-from kafkalab.engine.common.acl_input import parse_acl
+from kafkalab.cluster.acl_input import parse_acl
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.telemetry.levels import LinkState

@@ -5,7 +5,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
-from kafkalab.engine.common.acl_input import checked, parse_acl
+from kafkalab.cluster.acl_input import checked, parse_acl
 from kafkalab.engine.common.acls import CLUSTER_NAME, EVERY_USER, OPERATIONS, WILDCARD, Acl, AclOperation, Permission, ResourceType
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.features.access.changes import AclChange

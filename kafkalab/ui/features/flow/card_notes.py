@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from math import ceil
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.lab.workload.programs.order_records import CUSTOMER_NAMES
 from kafkalab.ui.bridge.programs import PartitionReport, ProgramState, ProgramStatus
 from kafkalab.ui.language import tr

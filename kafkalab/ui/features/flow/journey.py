@@ -7,9 +7,9 @@ shown for it.
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.requests.transfers import Transfers
 from kafkalab.analysis.trace.outcome import outcome_of
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.features.flow.marks import ACKNOWLEDGMENT, Mark, label_of
 from kafkalab.ui.features.flow.routes import Route
 from kafkalab.ui.features.flow.topic_clients import USER, ConsumerGroup, consumers_of

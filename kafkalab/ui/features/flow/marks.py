@@ -7,8 +7,8 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from math import inf
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.requests.transfers import Transfers, Write
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry.levels import ConnectionKey
 from kafkalab.ui.features.flow.routes import Route
 from kafkalab.ui.features.flow.timetable import HOP_MS, Timetable

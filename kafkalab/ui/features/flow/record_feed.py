@@ -13,9 +13,9 @@ from typing import Final, NamedTuple
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.requests.transfers import Transfers
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job

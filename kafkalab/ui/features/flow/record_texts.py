@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from kafkalab.analysis.log_cells import KEY_BYTES_MAX, VALUE_BYTES_MAX, RecordCell
 from kafkalab.analysis.requests.transfers import Content
-from kafkalab.engine.log.cells import KEY_BYTES_MAX, VALUE_BYTES_MAX, RecordCell
 from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.engine.record.batch import Record, iter_headers, records_of
 from kafkalab.records.formats import FormatChoice

@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.blocking_records import is_still_ahead
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.language import tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.entities import Group, Partition, Replica

@@ -2,7 +2,7 @@
 
 from functools import lru_cache
 
-from kafkalab.engine.log.cells import RecordCell
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.ui.features.flow.row_contents import Reader
 from kafkalab.ui.features.flow.topic_scene import ReplicaRow
 from kafkalab.ui.language import tr, trn

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
-from kafkalab.engine.log.cells import RecordCell
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.ui.features.flow.controller_strip import Controllers
 from kafkalab.ui.features.flow.controls import Button, ManualCard
 from kafkalab.ui.features.flow.replica_status import replica_status

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from math import inf
 from typing import Final
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.requests.transfers import Read, Transfers
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry.events import TopicDeleted
 from kafkalab.ui.bridge.programs import ProgramState
 from kafkalab.ui.features.flow.controller_strip import controllers_of

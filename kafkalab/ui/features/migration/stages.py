@@ -4,9 +4,9 @@ from typing import Final, NamedTuple
 
 from kafkalab.analysis.wording import words_of
 from kafkalab.analysis.wording.migration import state_words, step_words
+from kafkalab.cluster.migration_steps import is_final, is_handing_back, next_move
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.telemetry.migration import DriverState, MigrationDriverLevel, MigrationLevel, MigrationStep
-from kafkalab.engine.zookeeper.migration.steps import is_final, is_handing_back, next_move
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.timeline.rows import dots

@@ -6,7 +6,7 @@ from typing import Final
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter
 
-from kafkalab.engine.log.cells import Cells
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.engine.telemetry.storage import DeletedSegment
 from kafkalab.ui.features.topics.segment_layout import Box

@@ -6,8 +6,8 @@ from typing import Final
 from PySide6.QtCore import QEvent, QPointF, QSize, Qt, Signal
 from PySide6.QtGui import QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QShowEvent, QWheelEvent
 
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.features.topics.segment_drawing import HEIGHT, SegmentDrawing, rect_of, stretch_of
 from kafkalab.ui.features.topics.segment_layout import SegmentStack

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from itertools import islice
 from typing import Final
 
+from kafkalab.analysis.log_cells import KEY_BYTES_MAX, Cells, CellStatus, RecordCell
 from kafkalab.analysis.requests.transfers import Write
-from kafkalab.engine.log.cells import KEY_BYTES_MAX, Cells, CellStatus, RecordCell
 from kafkalab.ui.model.core.entities import Partition, Replica
 from kafkalab.ui.model.log_view.divergence import diverges_at
 

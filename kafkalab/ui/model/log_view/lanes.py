@@ -10,8 +10,8 @@ from operator import attrgetter, itemgetter
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.core.links import Link

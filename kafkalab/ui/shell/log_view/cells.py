@@ -11,9 +11,9 @@ from typing import Final, NamedTuple, Protocol
 
 from PySide6.QtCore import QObject, QTimer, Signal, SignalInstance
 
+from kafkalab.analysis.log_cells import Cells
 from kafkalab.analysis.requests.transfers import Write
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cells
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job

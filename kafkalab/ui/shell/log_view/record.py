@@ -5,8 +5,8 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QWidget
 
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.analysis.trace.results import TracedRecord, Transaction
-from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.itemmodels.inspected_records import cell_at, record_facts
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.log_view.lanes import Spot

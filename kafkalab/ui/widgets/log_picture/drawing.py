@@ -6,8 +6,8 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter
 
+from kafkalab.analysis.log_cells import Cells, RecordCell
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cells, RecordCell
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.log_view.geometry import Axis, LabelRows

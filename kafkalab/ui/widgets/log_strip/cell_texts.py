@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.engine.log.cells import RecordCell
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.ui.model.log_view.lanes import cell_words, record_words, value_words
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.formats import format_offset

@@ -5,7 +5,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Final, NamedTuple
 
-from kafkalab.engine.log.cells import RecordCell
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.log_view.lanes import RANK, LogLane, RecordKind, RecordSpan
 from kafkalab.ui.theme.formats import format_count, format_offset

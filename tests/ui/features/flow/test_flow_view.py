@@ -13,7 +13,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from kafkalab.engine.log.cells import RecordCell
+from kafkalab.analysis.log_cells import RecordCell
 from kafkalab.engine.telemetry.outlines import EpochStart, OutlineLevel
 from kafkalab.ui.features.flow.broker_cards import add_broker
 from kafkalab.ui.features.flow.replica_steps import step_replicas, why_no_step

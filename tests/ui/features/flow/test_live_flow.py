@@ -17,8 +17,8 @@ from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
 
 from kafkalab import Lab
+from kafkalab.analysis.log_cells import VALUE_BYTES_MAX
 from kafkalab.analysis.recording.file import open_recording
-from kafkalab.engine.log.cells import VALUE_BYTES_MAX
 from kafkalab.records.formats import FormatChoice, FormatKind, open_format
 from kafkalab.ui.app.recording_window import RecordingWindow
 from kafkalab.ui.features.flow.marks import marks_of

@@ -12,7 +12,7 @@ import pytest
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.groups import committed_offsets
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.apache.apache_tools import Said
 from tests.support.clients.our_tools import json_lines, run_tool

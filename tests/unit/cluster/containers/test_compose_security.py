@@ -26,10 +26,10 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.access import AccessSetup, ComposeSource
 from kafkalab.cluster.saved.entry import from_json
 from kafkalab.cluster.saved.library import Library
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.security.jaas import LoginModule, module_of, parse_jaas
 from kafkalab.engine.security.scram import ScramClient
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import to_pem
 from kafkalab.lab.cluster import LocalCluster
 from tests.support.waiting import WAIT_S

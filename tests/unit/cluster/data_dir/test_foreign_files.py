@@ -7,10 +7,10 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.client.login import Login
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.cluster.secure.folder import AUTHORITY_KEY_FILE
 from kafkalab.cluster.secure.keys import Keys
 from kafkalab.engine.log.disk.dir_lock import LOCK_FILE, DirLock, DirLocked
-from kafkalab.engine.tls.authority import Authority
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.expects_warnings

@@ -3,9 +3,9 @@
 import pytest
 
 from kafkalab.analysis.telemetry.breakpoints import ClientProcessKey
+from kafkalab.cluster.watchers.debuggers import ProcessReading
 from kafkalab.cluster.watchers.paused_processes import GRACE_S, HELD_AFTER_S, PAUSED_AFTER_S, PausedProcesses
 from kafkalab.engine.common.holds import HeldClients
-from kafkalab.engine.server.applications.debuggers import ProcessReading
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.view import LevelChanges
 

@@ -9,7 +9,7 @@ import pytest
 
 from kafkalab.cluster.commands.cluster import parse_order
 from kafkalab.cluster.commands.rules import RuleCommands
-from kafkalab.engine.faults.classics import CLASSICS, classic_rule, rule_like
+from kafkalab.cluster.preset_faults import CLASSICS, classic_rule, rule_like
 from kafkalab.engine.faults.held_fields import checked_edits, fields_of
 from kafkalab.engine.faults.rule_book import RuleBook
 from kafkalab.engine.faults.rule_checks import InvalidRule, apis_of, checked

@@ -5,7 +5,7 @@ import uuid
 
 import pytest
 
-from kafkalab.engine.common.acl_input import checked
+from kafkalab.cluster.acl_input import checked
 from kafkalab.engine.common.acls import Acl, AclAction, AclOperation, ResourceType, acl_host
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage

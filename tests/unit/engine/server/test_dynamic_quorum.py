@@ -7,17 +7,17 @@ from typing import Any
 
 import pytest
 
+from kafkalab.cli.tools.storage.initial_voters import parse_initial_voters
+from kafkalab.cluster.data_dir.formatter import Formatter
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.log.files.meta_properties import MetaProperties
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.raft.initial_voters import parse_initial_voters
 from kafkalab.engine.raft.snapshot_records import SnapshotReader
 from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore, parse_snapshot_name
 from kafkalab.engine.raft.voters import VoterSet
 from kafkalab.engine.record.control import ControlType
-from kafkalab.engine.server.formatter import Formatter
 from tests.support.clients.raw_client import RawClient
 from tests.support.clusters.lab_nodes import LabNodes
 from tests.support.ports import free_port

@@ -10,8 +10,8 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import dsa
 from cryptography.hazmat.primitives.serialization import BestAvailableEncryption, Encoding, PrivateFormat, pkcs12
 
+from kafkalab.cluster.secure.authority import Authority
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.tls.authority import Authority
 from kafkalab.engine.tls.certificates import KeyEntry, to_pem
 from kafkalab.engine.tls.contexts import server_context
 from kafkalab.engine.tls.stores import read_key, read_trusted

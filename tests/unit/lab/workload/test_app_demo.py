@@ -10,9 +10,9 @@ import pytest
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.groups import Committed, commit_offsets, committed_offsets
+from kafkalab.client.partitioner import partition_of
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.lab.cluster import ClusterHost
 from kafkalab.lab.workload import app_demo
 from kafkalab.lab.workload.app_demo import AppDemo

@@ -6,7 +6,7 @@ import zlib
 import pytest
 from msgspec.structs import replace
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.learn.exercises.exercise import BUILT_IN, find_exercise
 from kafkalab.learn.exercises.inputs import generate_input
 from kafkalab.learn.grading.comparison import Comparison

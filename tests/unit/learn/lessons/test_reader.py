@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 
 from kafkalab.cluster.commands.cluster import COMMANDS
-from kafkalab.engine.faults.classics import classic_rule
+from kafkalab.cluster.preset_faults import classic_rule
 from kafkalab.lab.workload.orders import CLIENT_ORDERS
 from kafkalab.learn.lessons.catalogue import course, find_lesson, lessons_in
 from kafkalab.learn.lessons.errors import LessonError

@@ -8,7 +8,7 @@ from aiokafka.partitioner import murmur2
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.records.formats import FormatError
 from kafkalab.records.writing.drafts import Draft, Typed
 from kafkalab.records.writing.sending import SendingPace

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalab.engine.record.partitioner import partition_of
+from kafkalab.client.partitioner import partition_of
 from kafkalab.testing.audit.feed import Feed, parse_feeds
 from kafkalab.testing.audit.finite_feed import numbered_record
 

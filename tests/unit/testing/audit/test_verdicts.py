@@ -6,7 +6,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from kafkalab.engine.faults.classics import CLASSICS, classic_named
+from kafkalab.cluster.preset_faults import CLASSICS, classic_named
 from kafkalab.engine.faults.rule_checks import checked
 from kafkalab.testing.audit.faults import FAULTS, faults_named
 from kafkalab.testing.audit.progress import WORK_OF, Work

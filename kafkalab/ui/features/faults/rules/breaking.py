@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from PySide6.QtWidgets import QMenu
 
-from kafkalab.engine.faults.classics import CLASSICS
+from kafkalab.cluster.preset_faults import CLASSICS
 from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.ui.features.faults.rules.adding import add_rule
 from kafkalab.ui.features.faults.rules.client_titles import active_clients, titled_clients, topics_of

@@ -48,7 +48,7 @@ def _matching_rule(context: WindowContext, **effect: Any) -> Rule:
         raise ValueError(tr("Select a request first."))
     if row.is_zookeeper:
         raise ValueError(tr("Rules do not apply to ZooKeeper requests."))
-    from kafkalab.engine.faults.classics import rule_like
+    from kafkalab.cluster.preset_faults import rule_like
     from kafkalab.engine.telemetry.ring import Delivery
 
     if effect.get("drop") == "response" and row.delivery is Delivery.NOT_EXPECTED:

@@ -10,17 +10,17 @@ from kafkalab.engine.protocol import metadata_records as mr
 from kafkalab.engine.protocol import offsets_topic as ot
 from kafkalab.engine.protocol.offsets_topic import OFFSETS_TOPIC_RECORDS
 from kafkalab.engine.protocol.primitives import DecodeError
-from kafkalab.engine.protocol.record_json import (
+from kafkalab.engine.protocol.record_parts import RecordTypes, UnknownRecordType, encode_key, encode_value
+from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
+from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
+from kafkalab.engine.record.control import LeaderChange, encode_leader_change
+from kafkalab.records.internal_json import (
     KRAFT_VOTERS,
     LEADER_CHANGE,
     decode_coordinator_record,
     decode_message,
     decode_metadata_record,
 )
-from kafkalab.engine.protocol.record_parts import RecordTypes, UnknownRecordType, encode_key, encode_value
-from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
-from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
-from kafkalab.engine.record.control import LeaderChange, encode_leader_change
 
 TOPIC_ID = uuid.UUID("b5599a5c-aee2-4e65-aa2c-93fc44850396")
 

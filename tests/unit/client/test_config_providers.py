@@ -7,10 +7,10 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.client.client import KafkaClient
+from kafkalab.client.config_providers import fill_variables
 from kafkalab.client.security import ClientSecurity
 from kafkalab.cluster.plan.settings import read_settings
 from kafkalab.engine.common.config import ConfigError
-from kafkalab.engine.common.config.providers import fill_variables
 from tests.support.clients.our_tools import run_tool
 from tests.support.clusters.secured_listeners import HOST, SECRET, jaas
 

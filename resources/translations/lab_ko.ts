@@ -2,6 +2,247 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/lab/api.py</name>
+    <message>
+      <source>The record argument must be a file path, such as run.kafkalab, but {path!r} is a directory.</source>
+      <translation>record에는 디렉터리 {path!r} 대신 run.kafkalab 같은 파일을 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Pass kafka_version as a string, such as "3.9". As a number, 3.10 would be read as 3.1.</source>
+      <translation>kafka_version은 "3.9"처럼 문자열로 지정하세요. 숫자로는 3.10이 3.1과 같습니다.</translation>
+    </message>
+    <message>
+      <source>The arguments compose_service, compose_root and kafka_defaults need compose.</source>
+      <translation>compose_service, compose_root, kafka_defaults 인수를 사용하려면 compose가 필요합니다.</translation>
+    </message>
+    <message>
+      <source>the script</source>
+      <translation>스크립트</translation>
+    </message>
+    <message>
+      <source>The Compose file defines the listeners. Remove the argument secure.</source>
+      <translation>리스너는 Compose 파일에서 정의합니다. secure 인수를 제거하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/cluster.py</name>
+    <message>
+      <source>The schema registry is off. Pass schema_registry=True, or call start_schema_registry().</source>
+      <translation>스키마 레지스트리가 꺼져 있습니다. schema_registry=True를 전달하거나 start_schema_registry()를 호출하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster is stopping.</source>
+      <translation>클러스터가 중지되는 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster has not been started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/connect/masking.py</name>
+    <message>
+      <source>No saved password was found for the masked value {mask}. Enter the password again.</source>
+      <translation>{mask}이(가) 어느 비밀번호를 뜻하는지 알 수 없습니다. 비밀번호를 다시 입력하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/connect/replay.py</name>
+    <message>
+      <source>number of tasks</source>
+      <translation>태스크 수</translation>
+    </message>
+    <message>
+      <source>target state</source>
+      <translation>목표 상태</translation>
+    </message>
+    <message>
+      <source>restart requested</source>
+      <translation>재시작 요청됨</translation>
+    </message>
+    <message>
+      <source>deleted</source>
+      <comment>a connector</comment>
+      <translation>삭제됨</translation>
+    </message>
+    <message>
+      <source>created</source>
+      <comment>a connector</comment>
+      <translation>생성됨</translation>
+    </message>
+    <message>
+      <source>config changed</source>
+      <translation>설정 변경됨</translation>
+    </message>
+    <message>
+      <source>started using topic</source>
+      <translation>토픽 사용</translation>
+    </message>
+    <message>
+      <source>offset reset</source>
+      <translation>오프셋 재설정됨</translation>
+    </message>
+    <message>
+      <source>offset committed</source>
+      <translation>오프셋 커밋됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/connect/rest.py</name>
+    <message>
+      <source>{name} has not stopped yet, so its offsets were not reset. Try again.</source>
+      <translation>{name}이(가) 아직 중지되지 않아 오프셋을 재설정하지 않았습니다. 다시 시도하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/connect/watcher.py</name>
+    <message>
+      <source>No worker is reachable. See the Workers tab for details.</source>
+      <translation>연결할 수 있는 워커가 없습니다. 이유는 워커 탭에 있습니다.</translation>
+    </message>
+    <message>
+      <source>{url} is not a valid Connect worker URL.</source>
+      <translation>올바른 커넥트 워커 URL이 아닙니다: {url}</translation>
+    </message>
+    <message>
+      <source>The worker at {url} belongs to another Kafka cluster.</source>
+      <translation>{url}의 워커는 다른 Kafka 클러스터에 속합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/control/client.py</name>
+    <message>
+      <source>The records may have been written.</source>
+      <translation>레코드가 기록되었을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster at {url} did not respond ({reason}). Check that it is still running.</source>
+      <translation>{url}의 클러스터가 응답하지 않습니다({reason}). 아직 실행 중인지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster at {url} did not finish the operation within {seconds:g} s. Check its log.</source>
+      <translation>{url}의 클러스터가 {seconds:g}초 안에 작업을 마치지 못했습니다. 클러스터의 로그를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{url} (process {pid})</source>
+      <translation>{url}(프로세스 {pid})</translation>
+    </message>
+    <message>
+      <source>The cluster at {name} does not respond. Check whether it is suspended or paused in a debugger. The operation may still run when it resumes.</source>
+      <translation>{name}의 클러스터가 응답하지 않습니다. 일시 중지되었거나 디버거에서 멈춰 있는지 확인하세요. 클러스터가 재개되면 작업이 실행될 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The control API URL {url} or its token is malformed. Use the format http://HOST:PORT.</source>
+      <translation>제어 API URL {url} 또는 토큰의 형식이 잘못되었습니다. http://HOST:PORT 형식을 사용하세요.</translation>
+    </message>
+    <message>
+      <source>{url} returned HTTP status {status}.</source>
+      <translation>{url}이(가) HTTP 상태 {status}(으)로 응답했습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/control/contract.py</name>
+    <message>
+      <source>The cluster {name} runs KafkaLab {theirs} and cannot be controlled from KafkaLab {ours}. Use the same version for both.</source>
+      <translation>클러스터 {name}의 버전은 KafkaLab {theirs}이므로 KafkaLab {ours}에서 제어할 수 없습니다. 양쪽에서 같은 버전을 사용하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/control/mirror.py</name>
+    <message>
+      <source>The window is closing.</source>
+      <translation>창을 닫는 중입니다.</translation>
+    </message>
+    <message>
+      <source>The cluster {name} has not responded yet. Check whether its process is suspended.</source>
+      <translation>클러스터 {name}이(가) 아직 응답하지 않습니다. 프로세스가 일시 중지되었는지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster {name} has stopped sending updates. Check whether its process is suspended.</source>
+      <translation>클러스터 {name}에서 업데이트가 오지 않습니다. 프로세스가 일시 중지되었는지 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster {name} has exited. You can still rewind to see what happened.</source>
+      <translation>클러스터 {name}이(가) 종료되었습니다. 되감기로 지난 상황을 계속 볼 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster {name} sent data that this app cannot process: {reason}</source>
+      <translation>클러스터 {name}이(가) 이 앱에서 사용할 수 없는 데이터를 보냈습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>the connection to the cluster was closed</source>
+      <translation>클러스터와의 연결이 끊어짐</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/control/queries.py</name>
+    <message>
+      <source>The cluster is not ready after {seconds:g} s. Check its log.</source>
+      <translation>{seconds:g}초가 지나도 클러스터가 준비되지 않았습니다. 로그를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>Topic {topic!r} does not exist.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/control/service.py</name>
+    <message>
+      <source>The control API cannot listen on {host}, port {port}: {error}. Change --control-port or --control-host.</source>
+      <translation>제어 API가 {host}의 포트 {port}에서 수신 대기할 수 없습니다: {error}. --control-port 또는 --control-host를 변경하세요.</translation>
+    </message>
+    <message>
+      <source>Only temporary clusters can be reset, because a reset deletes all records. Run kafkalab serve or exec without --data-dir.</source>
+      <translation>초기화는 모든 레코드를 삭제하므로 임시 클러스터에서만 가능합니다. --data-dir 없이 kafkalab serve 또는 exec를 실행하세요.</translation>
+    </message>
+    <message>
+      <source>A cluster that started in ZooKeeper mode cannot be reset. Start a new cluster.</source>
+      <translation>ZooKeeper 모드로 시작한 클러스터는 초기화할 수 없습니다. 새 클러스터를 시작하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster cannot be reset while Java processes are running. Stop them first.</source>
+      <translation>Java 프로세스가 실행 중이면 클러스터를 초기화할 수 없습니다. 먼저 프로세스를 중지하세요.</translation>
+    </message>
+    <message>
+      <source>The cluster cannot be reset because it has not finished starting.</source>
+      <translation>클러스터가 아직 시작 중이므로 초기화할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/remote_host.py</name>
+    <message>
+      <source>The cluster was closed.</source>
+      <translation>클러스터가 닫혔습니다.</translation>
+    </message>
+    <message>
+      <source>The cluster process exited ({reason}).</source>
+      <translation>클러스터 프로세스가 종료되었습니다({reason}).</translation>
+    </message>
+    <message>
+      <source>The cluster has not been started.</source>
+      <translation>클러스터가 시작되지 않았습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lab/step_through.py</name>
+    <message>
+      <source>{application} is still running in group {group}, and KafkaLab cannot stop it. Stop it first.</source>
+      <translation>{application}이(가) 아직 그룹 {group}에서 실행 중이며 KafkaLab이 중지할 수 없습니다. 먼저 중지하세요.</translation>
+    </message>
+    <message>
+      <source>No application named {app} has read a topic. To step from its start, use start-stepping.</source>
+      <translation>토픽을 읽은 애플리케이션 중에 {app}이(가) 없습니다. 시작부터 단계 실행하려면 start-stepping을 사용하세요.</translation>
+    </message>
+    <message>
+      <source>{app} has not read {partition}.</source>
+      <translation>{app}은(는) {partition}을(를) 읽지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Group {group} has committed offset {offset} of {partition}. Starting after it would skip records.</source>
+      <translation>그룹 {group}이(가) {partition}의 오프셋 {offset}을(를) 커밋했습니다. 그 뒤에서 시작하면 레코드를 건너뜁니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/lab/workload/app_demo.py</name>
     <message>
       <source>The demo clients did not stop in time.</source>

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterator
 
+from kafkalab.cluster.migration_steps import MigrationMove, is_final, is_handing_back, next_move, next_move_back
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.telemetry.migration import ClusterModes, MigrationStep
-from kafkalab.engine.zookeeper.migration.steps import MigrationMove, is_final, is_handing_back, next_move, next_move_back
 
 ON_ZOOKEEPER = ClusterModes(dict.fromkeys((1, 2), MetadataMode.ZOOKEEPER), {}, (201,))
 ON_KRAFT = ClusterModes(dict.fromkeys((1, 2), MetadataMode.KRAFT), dict.fromkeys((101, 102), MetadataMode.KRAFT), ())

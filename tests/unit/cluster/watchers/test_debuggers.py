@@ -2,7 +2,7 @@
 
 import pytest
 
-from kafkalab.engine.server.applications.debuggers import DebugSetup, debug_setup
+from kafkalab.cluster.watchers.debuggers import DebugSetup, debug_setup
 
 ATTACHED = DebugSetup(is_attached=True)
 JDWP = "-agentlib:jdwp=transport=dt_socket"

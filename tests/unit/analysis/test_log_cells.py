@@ -2,8 +2,8 @@
 
 import pytest
 
-from kafkalab.engine.log import cells
-from kafkalab.engine.log.cells import CELLS_MAX, KEY_BYTES_MAX, VALUE_BYTES_MAX, Cells, read_cells
+from kafkalab.analysis import log_cells as cells
+from kafkalab.analysis.log_cells import CELLS_MAX, KEY_BYTES_MAX, VALUE_BYTES_MAX, Cells, read_cells
 from kafkalab.engine.log.pieces import read_piece
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import ControlType
