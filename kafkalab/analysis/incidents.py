@@ -113,11 +113,11 @@ class StoredSkip:
             advice=self.advice.restored(),
             first_ms=self.first_ms,
             last_ms=self.last_ms,
-            is_over=True,
+            is_resolved=True,
             setting="",
             library="",
             request_ids=(),
-            deed=None,
+            action=None,
             skipped=SkippedRecords(self.topic_id, self.records, tuple(SkippedRange(*each) for each in self.ranges), self.last_ms),
         )
 

@@ -11,7 +11,7 @@ from kafkalab.cluster.queries.serialization import convert_arguments
 from kafkalab.lab.control.openapi import openapi_document
 
 RELEASED_FIELDS = {
-    Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_over request_ids deed "
+    Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_resolved request_ids action "
     "application other_client_ids error partition offset",
     InstanceSummary: "id started_ms ended_ms client_ids producers consumers exit_status",
     LedgerEntry: "kind topic partition start_offset end_offset records cause step other last_ms group acks is_idempotent error failed_ms",
@@ -22,8 +22,8 @@ RELEASED_FIELDS = {
 }
 RELEASED_FINDING = """{
     "kind": "max-poll-interval", "client_id": "billing", "text": "", "advice": "", "title": "", "severity": "warning", "setting": "",
-    "library": "", "group": "billing", "topic": "", "subject": "", "first_ms": 1.0, "last_ms": 2.0, "is_over": false, "request_ids": [],
-    "deed": null, "application": "billing.py", "other_client_ids": [], "error": "", "partition": -1, "offset": -1
+    "library": "", "group": "billing", "topic": "", "subject": "", "first_ms": 1.0, "last_ms": 2.0, "is_resolved": false, "request_ids": [],
+    "action": null, "application": "billing.py", "other_client_ids": [], "error": "", "partition": -1, "offset": -1
 }"""
 
 

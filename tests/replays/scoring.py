@@ -98,7 +98,7 @@ def local_statements(subject: Subject, samples: Sequence[Sample]) -> Iterator[St
             has_real_exception = any(finding.exception for finding in sample.findings)
             if sample.status == "stuck" or has_real_exception or any(each.exception.records for each in blamed):
                 false.append("background exception")
-        is_located = fault is not None and any(_locates(finding, fault) for finding in sample.findings if not finding.is_over)
+        is_located = fault is not None and any(_locates(finding, fault) for finding in sample.findings if not finding.is_resolved)
         is_guessed = is_located and sample.status == "ok" and not sample.is_certain
         is_found = is_guessed or (fault is not None and sample.status == fault.status)
         is_found &= fault is subject.fault
@@ -146,7 +146,7 @@ def _about_fault(subject: Subject, fault: Fault, sample: Sample, all_committed_s
     for exception in filter(None, (finding.exception for finding in sample.findings)):
         yield from _about_exception(exception, RecordPosition(f"{subject.name}-orders", fault.partition, fault.offset))
     for finding in sample.findings:
-        if not finding.is_warning or finding.is_over or not finding.is_about_record:
+        if not finding.is_warning or finding.is_resolved or not finding.is_about_record:
             continue
         is_known = fault.offset is not None
         if fault.status == "waiting" or (is_known and not _locates(finding, fault)):

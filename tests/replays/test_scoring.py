@@ -21,7 +21,7 @@ def blaming(partition, offset, *candidates):
         kind="no-progress",
         severity="warning",
         is_warning=True,
-        is_over=False,
+        is_resolved=False,
         partition=partition,
         offset=offset,
         candidates=candidates,

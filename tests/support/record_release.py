@@ -26,8 +26,6 @@ RECORDING = UNIT_TESTS / "analysis" / "recording" / f"all-classes-{kafkalab.__ve
 COMMANDS_AT_ONCE = 4
 MODULES = ("kafkalab", "kafkalab.copy", "kafkalab.engine.capture.history", "kafkalab.records.formats", "kafkalab.testing.outcomes")
 """The modules that the manual shows, and whose ``__all__`` is public."""
-STORED_FIELDS = {"deed", "is_over"}
-"""Recordings store these fields of a finding. The manual has other names for them."""
 
 
 def members_of(value: object) -> set[str]:
@@ -36,7 +34,7 @@ def members_of(value: object) -> set[str]:
     for base in value.__mro__ if isinstance(value, type) else ():
         if base.__module__.startswith("kafkalab"):
             members.update(vars(base), get_annotations(base, format=Format.FORWARDREF))
-    return {member for member in members - STORED_FIELDS if not member.startswith("_")}
+    return {member for member in members if not member.startswith("_")}
 
 
 def public_names(path: str) -> Iterator[tuple[str, set[str]]]:

@@ -34,7 +34,7 @@ def root_causes(findings: Iterable[Finding], summaries: Iterable[ApplicationSumm
     for related in by_client.values():
         causes = [finding for finding in related if explains(finding.kind).symptoms]
         roots += _merged(finding for finding in related if not any(_hides(cause, finding) for cause in causes))
-    printed = sorted((finding for finding in roots if not finding.is_over), key=lambda finding: finding.last_ms)
+    printed = sorted((finding for finding in roots if not finding.is_resolved), key=lambda finding: finding.last_ms)
     exceptions = {owner_of(each): each.exception for each in printed if each.exception and each.exception.may_be_cause}
     return [with_skipped_words(_with_exception(finding, exceptions.get(owner_of(finding)))) for finding in roots]
 
@@ -56,7 +56,7 @@ def _with_exception(finding: Finding, exception: ExceptionSummary | None) -> Fin
 def _coincide(finding: Finding, exception: ExceptionSummary) -> bool:
     if explains(finding.kind).may_be_habit:
         return 0 <= finding.first_ms - exception.last_ms <= CLOSE_MS_MAX
-    return not finding.is_over or finding.last_ms >= max(exception.first_ms, exception.last_ms - SYMPTOM_DELAY_MS)
+    return not finding.is_resolved or finding.last_ms >= max(exception.first_ms, exception.last_ms - SYMPTOM_DELAY_MS)
 
 
 def _hides(cause: Finding, finding: Finding) -> bool:
@@ -64,8 +64,8 @@ def _hides(cause: Finding, finding: Finding) -> bool:
     is_symptom = finding.error in symptoms or (finding.kind in symptoms and (cause.is_warning or not finding.is_warning))
     if not is_symptom or _differ(cause.group, finding.group) or _differ(cause.topic, finding.topic):
         return False
-    ended_earlier = finding.is_over and finding.last_ms < cause.first_ms - SYMPTOM_DELAY_MS
-    outlasted_cause = cause.is_over and finding.last_ms > cause.last_ms + SYMPTOM_DELAY_MS
+    ended_earlier = finding.is_resolved and finding.last_ms < cause.first_ms - SYMPTOM_DELAY_MS
+    outlasted_cause = cause.is_resolved and finding.last_ms > cause.last_ms + SYMPTOM_DELAY_MS
     return not ended_earlier and not outlasted_cause
 
 
@@ -78,7 +78,7 @@ def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
     is stable.
     """
     kept: dict[tuple[str, str, str], Finding] = {}
-    for finding in sorted(findings, key=lambda finding: (finding.is_over, not finding.is_warning, finding.first_ms, finding.client_id)):
+    for finding in sorted(findings, key=lambda finding: (finding.is_resolved, not finding.is_warning, finding.first_ms, finding.client_id)):
         key = (finding.kind, finding.subject, finding.group)
         first = kept.setdefault(key, finding)
         if first is not finding:

@@ -16,7 +16,7 @@ from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.skipped import were_read_again
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.telemetry.evidence import OffsetRange
-from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId, Severity, SkippedRecords
+from kafkalab.analysis.telemetry.findings import Finding, QuickFix, RequestId, Severity, SkippedRecords
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
@@ -97,7 +97,7 @@ class ClientDiagnosis:
     def graded(self, client: Client, subject: str = "", *, is_warning: bool) -> Severity:
         """Decide whether a finding is a hint or a warning. An active warning is never downgraded to a hint."""
         before = self.findings.get((client, subject))
-        return "warning" if is_warning or (before is not None and before.is_warning and not before.is_over) else "hint"
+        return "warning" if is_warning or (before is not None and before.is_warning and not before.is_resolved) else "hint"
 
     def report(
         self,
@@ -111,7 +111,7 @@ class ClientDiagnosis:
         severity: Severity | None = None,
         advice: str | None = None,
         setting: str | None = None,
-        deed: Deed | None = None,
+        action: QuickFix | None = None,
         since_ms: float | None = None,
         error: str = "",
         verdict: Verdict | None = None,
@@ -138,7 +138,7 @@ class ClientDiagnosis:
         if (self.assumes_poll_loop or self.rests_on_timing) and has_trait(application, client.client_id, "polled-by-hand"):
             return
         before = self.findings.get((client, subject))
-        if before is not None and before.is_over:
+        if before is not None and before.is_resolved:
             before = None
         if before is None and self.rests_on_timing and cluster.faults.is_overloaded:
             return
@@ -187,9 +187,9 @@ class ClientDiagnosis:
             subject=subject,
             first_ms=first_ms,
             last_ms=cluster.now_ms,
-            is_over=False,
+            is_resolved=False,
             request_ids=tuple(ids),
-            deed=deed,
+            action=action,
             error=error,
             partition=record[0],
             offset=record[1],
@@ -204,7 +204,7 @@ class ClientDiagnosis:
         """Yield the status that each active warning calls for, with the name of its application."""
         for key, verdict in self._verdicts.items():
             finding, application = self.findings.get(key), self.cluster.applications.by_name.get(key[0].application)
-            if finding is None or application is None or finding.is_over or not finding.is_warning:
+            if finding is None or application is None or finding.is_resolved or not finding.is_warning:
                 continue
             alive = (each for each in service_instances(application, finding) if each.is_alive)
             instances = [each for each in alive if self.outlasts_restarts or each.started_ms <= finding.last_ms]
@@ -220,13 +220,13 @@ class ClientDiagnosis:
         if (finding := self.findings.get(key)) is None:
             return
         text = finding.text
-        if finding.is_over:
+        if finding.is_resolved:
             text = self._unresolved.pop(key, text)
         if finding.skipped is not None:
             self._end(key, text)
         elif not finding.is_warning:
             del self.findings[key]
-        elif not finding.is_over or text is not finding.text:
+        elif not finding.is_resolved or text is not finding.text:
             self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
 
     def is_stale(self, finding: Finding) -> bool:
@@ -239,17 +239,17 @@ class ClientDiagnosis:
                 self.findings[key] = replace(finding, skipped=None)
                 self.resolve(*key)
                 continue
-            if finding.is_over or not self.is_stale(finding):
+            if finding.is_resolved or not self.is_stale(finding):
                 continue
             if self.lasts_ms:
                 self._end(key, finding.text)
             else:
                 self._unresolved[key] = finding.text
                 self._end(key, joined((finding.text, translatable("This problem was still present when the client was last seen.")), " "))
-        self._unresolved = {key: text for key, text in self._unresolved.items() if key in self.findings and self.findings[key].is_over}
+        self._unresolved = {key: text for key, text in self._unresolved.items() if key in self.findings and self.findings[key].is_resolved}
 
     def _end(self, key: tuple[Client, str], text: str) -> None:
-        self.findings[key] = replace(self.findings[key], text=text, is_over=True, deed=None)
+        self.findings[key] = replace(self.findings[key], text=text, is_resolved=True, action=None)
 
 
 def seconds(span_ms: float) -> str:

@@ -146,7 +146,7 @@ class Examiner:
         in_use = set(self._cluster.names_in_use())
         for diagnosis in self._diagnoses:
             for finding in diagnosis.findings.values():
-                if not finding.is_over:
+                if not finding.is_resolved:
                     in_use.update((finding.topic, finding.group, finding.subject))
         self._cluster.departures.sweep([self._sampler, self._quiet, *self._diagnoses], in_use, now_ms)
 

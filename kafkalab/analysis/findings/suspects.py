@@ -190,7 +190,7 @@ class RecordDiagnosis(OutcomeDiagnosis):
         """
         for key, (suspect, _, lag) in self._places.items():
             finding = self.findings.get(key)
-            if finding is None or finding.is_warning or finding.is_over or suspect.inspection.odd is None:
+            if finding is None or finding.is_warning or finding.is_resolved or suspect.inspection.odd is None:
                 continue
             progress = suspect.progress
             has_failed = progress.known_lag > lag or (progress.client.instance.has_failed and not suspect.is_committed)
@@ -235,7 +235,7 @@ class RecordDiagnosis(OutcomeDiagnosis):
 
     def _is_skipped(self, finding: Finding) -> bool:
         """Whether the group of an application that has ended was moved past the finding's record after the report."""
-        record = None if finding.is_over else self._record_to_skip(finding)
+        record = None if finding.is_resolved else self._record_to_skip(finding)
         if record is None:
             return False
         level = self.cluster.view.get(GroupOffsetKey(finding.group, record.topic, record.partition))

@@ -44,6 +44,11 @@ KEY_CLASSES: Final[tuple[type[LevelKey], ...]] = (
 KEYS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in KEY_CLASSES}
 LEVELS_BY_KEY: Final[Mapping[str, Any]] = {kind.__name__: kind.spec().value_type for kind in KEY_CLASSES}
 
+FORMER_CLASS_NAMES: Final = {"QuickFix": "Deed"}
+"""The names that recordings up to version 1.5 have for a named tuple."""
+FORMER_FIELD_NAMES: Final = {"Finding": {"deed": "action", "is_over": "is_resolved"}}
+"""For a dataclass, the field names in recordings up to version 1.5, each with the current name."""
+
 
 @cache
 def type_of(kind: Any) -> inspect.Type:
@@ -87,10 +92,17 @@ def _named_tuples_in(kind: Any) -> Layouts:
     return {described.cls.__name__: tuple(field.name for field in described.fields) for described in nested}
 
 
+@cache
+def _renamed_classes_in(kind: Any) -> frozenset[str]:
+    return frozenset(described.cls.__name__ for described in classes_in(type_of(kind))).intersection(FORMER_FIELD_NAMES)
+
+
 def needs_rearranging(kind: Any, layouts: Layouts) -> bool:
-    """Whether a type's stored fields are in another order than its current fields. Fields that were added at the end do not matter,
-    because decoding gives them their defaults. Nor does a class that was added, because the stored data has no instance of it.
+    """Whether a type's stored fields have other names or another order than its current fields. Fields that were added at the end do not
+    matter, because decoding gives them their defaults. Nor does a class that was added, because the stored data has no instance of it.
     """
+    if any(field in FORMER_FIELD_NAMES[name] for name in _renamed_classes_in(kind) for field in layouts.get(name, ())):
+        return True
     return any(tuple(layouts[name]) != fields[: len(layouts[name])] for name, fields in _named_tuples_in(kind).items() if name in layouts)
 
 
@@ -102,13 +114,17 @@ def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
     """
     match described, stored:
         case inspect.NamedTupleType(), list() | tuple():
-            by_name = dict(zip(layouts.get(described.cls.__name__, ()), stored, strict=False))
+            name = described.cls.__name__
+            stored_fields = layouts.get(name) or layouts.get(FORMER_CLASS_NAMES.get(name, name), ())
+            by_name = dict(zip(stored_fields, stored, strict=False))
             return tuple(
                 rearranged(by_name[field.name], field.type, layouts) if field.name in by_name else field.default
                 for field in described.fields
                 if field.name in by_name or field.default is not NODEFAULT
             )
         case inspect.DataclassType(), dict():
+            if renamed := FORMER_FIELD_NAMES.get(described.cls.__name__):
+                stored = {renamed.get(name, name): value for name, value in stored.items()}
             return {field.name: rearranged(stored[field.name], field.type, layouts) for field in described.fields if field.name in stored}
         case inspect.CollectionType(), list():
             return [rearranged(item, described.item_type, layouts) for item in stored]

@@ -35,7 +35,7 @@ class SampleSchedule:
 
     def update(self, summaries: Iterable[ApplicationSummary], findings: Collection[Finding], now_s: float) -> None:
         turns: dict[StalledProcess, _Turn] = {}
-        stalls = [finding for finding in findings if finding.kind in STALL_KINDS and not finding.is_over]
+        stalls = [finding for finding in findings if finding.kind in STALL_KINDS and not finding.is_resolved]
         for summary in summaries:
             is_found = summary.status == "stuck" or any(_is_about(summary, finding) for finding in stalls)
             if not is_found and not (summary.status == "ok" and not summary.is_certain and summary.reads):

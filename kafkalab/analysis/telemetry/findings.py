@@ -13,7 +13,7 @@ RequestId = tuple[int, float, int, int]
 """The ``id`` of a captured request."""
 
 
-class Deed(NamedTuple):
+class QuickFix(NamedTuple):
     """A quick fix, which is a cluster command that removes the cause of a detected problem."""
 
     title: str
@@ -72,9 +72,10 @@ class Finding:
     """Distinguishes between multiple findings of the same kind for the same client."""
     first_ms: float
     last_ms: float
-    is_over: bool
+    is_resolved: bool
     request_ids: tuple[RequestId, ...]
-    deed: Deed | None
+    action: QuickFix | None
+    """The command that fixes the problem, if any."""
     application: str = ""
     """The application that caused the problem. Empty if the problem concerns the cluster itself."""
     other_client_ids: tuple[str, ...] = ()
@@ -115,16 +116,6 @@ class Finding:
     def key(self) -> tuple[str, str, str, str]:
         """A unique key that does not change when the finding is updated."""
         return self.application, *self.id
-
-    @property
-    def action(self) -> Deed | None:
-        """The command that fixes the problem, if any. This is an alias for ``deed``, the field name used in saved recordings."""
-        return self.deed
-
-    @property
-    def is_resolved(self) -> bool:
-        """Whether the problem is resolved. This is an alias for ``is_over``, the field name used in saved recordings."""
-        return self.is_over
 
     @property
     def is_about_record(self) -> bool:

@@ -100,8 +100,8 @@ def run_session(directory: Path) -> dict[str, Any]:
     wait_for(lambda: shop.order() and shop.named("applications", "shipping")["lag"] > OUTAGE_ORDERS, "a long outage")
     seen["warnings"] = shop.warnings()
     seen["statuses"] = [shop.named("applications", service)["status"] for service in CONSUMERS]
-    deed = seen["warnings"][0]["action"]
-    shop.ask("commands/" + deed["command"], **dict(deed["arguments"]))
+    action = seen["warnings"][0]["action"]
+    shop.ask("commands/" + action["command"], **dict(action["arguments"]))
     shop.catch_up()
     wait_for(lambda: not shop.warnings(), "the end of the finding")
 

@@ -218,8 +218,8 @@ def test_acks_all_with_min_insync_replicas_1(topic: str) -> None:
         patients.found(finding.kind, lambda candidate: candidate.topic == "risky")
         lab.stop(follower)
         wait_for(lambda: lab.describe().partition("risky", 0).isr == (leader,), "the follower's leaving the ISR")
-        assert not lab.findings(kind=finding.kind)[0].is_over
+        assert not lab.findings(kind=finding.kind)[0].is_resolved
         write("hopeful", "risky")
         assert f"only one of 2 replicas (broker {leader}) was in sync" in lab.findings(app="")[0].text
         lab.alter_topic("risky", {"min.insync.replicas": 2})
-        wait_for(lambda: lab.findings(kind=finding.kind)[0].is_over, "the end of the finding")
+        wait_for(lambda: lab.findings(kind=finding.kind)[0].is_resolved, "the end of the finding")

@@ -59,8 +59,8 @@ def test_the_poll_interval_finding_stays_active_until_the_consumer_returns(
     def scenario(timeout_ms: int) -> None:
         slowpoke(patients, timeout_ms)
         patients.found("max-poll-interval", polls=False)
-        assert [finding.is_over for finding in lab.findings(kind="max-poll-interval")] == [False]
-        patients.found("max-poll-interval", lambda candidate: candidate.is_over)
+        assert [finding.is_resolved for finding in lab.findings(kind="max-poll-interval")] == [False]
+        patients.found("max-poll-interval", lambda candidate: candidate.is_resolved)
 
     monkeypatch.setattr(MaxPollInterval, "lasts_ms", 0)
     patients.with_short_session(scenario)

@@ -50,7 +50,7 @@ def test_a_missing_source_topic_is_one_finding_until_it_is_created(lab: Lab, pat
     assert (finding.group, finding.topic, len(lab.findings(group=topic))) == (topic, f"{topic}s", 1)
     lab.create_topic(f"{topic}s")
     settle(first, second)
-    patients.found("missing-source-topic", lambda candidate: candidate.is_over)
+    patients.found("missing-source-topic", lambda candidate: candidate.is_resolved)
 
 
 def test_topics_that_are_not_copartitioned_are_found_after_the_thread_has_left(
@@ -71,9 +71,9 @@ def test_a_finding_outlasts_the_application_until_its_topics_change(
     thread.send(-1)
     lab.create_topic(f"{topic}-other")
     wait_for(lambda: not lab.describe().groups[topic].members, "an empty group")
-    assert not patients.found("missing-source-topic").is_over
+    assert not patients.found("missing-source-topic").is_resolved
     lab.create_topic(f"{topic}s")
-    patients.found("missing-source-topic", lambda finding: finding.is_over)
+    patients.found("missing-source-topic", lambda finding: finding.is_resolved)
 
 
 def test_a_thread_without_a_task_is_named_until_it_gets_one(patients: Patients, join: Join, topic: str) -> None:
@@ -110,7 +110,7 @@ def test_a_restore_is_reported_until_its_task_writes(
         text = patients.found("long-restore").text
         assert changelog in text and text.endswith("still 7 offsets behind. These tasks are blocked until the restore finishes: 0_0.")
         write(1)
-        wait_for(lambda: all(finding.is_over for finding in lab.findings(kind="long-restore")), "the restore is over")
+        wait_for(lambda: all(finding.is_resolved for finding in lab.findings(kind="long-restore")), "the restore is over")
 
 
 def test_a_rule_expires_a_thread_and_its_requests_can_be_followed(lab: Lab, join: Join, topic: str) -> None:

@@ -37,11 +37,11 @@ def test_the_finding_action_unblocks_a_consumer_behind_an_open_transaction(
     assert not lab.findings(client="hasty")
     patients.found("open-transaction", lambda candidate: "writer" in candidate.text)
 
-    assert finding.deed is not None
-    getattr(lab, finding.deed.command)(**dict(finding.deed.arguments))
+    assert finding.action is not None
+    getattr(lab, finding.action.command)(**dict(finding.action.arguments))
     assert [message.value() for message in take(mailer, 3)] == [b"0", b"1", b"2"]
-    ended = patients.found("open-transaction", lambda candidate: candidate.is_over)
-    assert ended.text.endswith("This problem has been resolved.") and ended.deed is None
+    ended = patients.found("open-transaction", lambda candidate: candidate.is_resolved)
+    assert ended.text.endswith("This problem has been resolved.") and ended.action is None
     for name in ("invoice-tx", "no-such-id"):
         with pytest.raises(HostError, match="no open transaction"):
             lab.abort_transaction(name)
@@ -78,7 +78,7 @@ def test_a_mistyped_topic_finding_suggests_the_closest_name(lab: Lab, patients: 
     finding = patients.found("unknown-topic")
     assert "requested topic paymnets, which does not exist. Did you mean payments?" in finding.text
     lab.create_topic("paymnets")
-    wait_for(lambda: all(candidate.is_over for candidate in lab.findings(kind="unknown-topic")), "the end of the finding")
+    wait_for(lambda: all(candidate.is_resolved for candidate in lab.findings(kind="unknown-topic")), "the end of the finding")
 
 
 def test_a_topic_lookup_by_a_client_without_a_group_is_not_a_finding(lab: Lab, patients: Patients) -> None:

@@ -151,7 +151,7 @@ def status_problems(track: Track) -> Iterator[str]:
 
 
 def _hang_problems(track: Track, last: Sample) -> Iterator[str]:
-    warnings = [finding for finding in last.findings if finding.severity == "warning" and not finding.is_over]
+    warnings = [finding for finding in last.findings if finding.severity == "warning" and not finding.is_resolved]
     if not last.is_certain:
         yield "is not certainly stuck, although its rhythm was known"
     if not warnings:

@@ -90,7 +90,7 @@ def _highest_true_lag(sample: Sample, habits: Habits) -> float:
 def _about_process(sample: Sample, habits: Habits, recent: Sequence[Sample]) -> Iterator[Falsehood]:
     may_say_runs = not habits.is_hidden and any(each.truth.is_running for each in recent)
     may_say_exited = not habits.is_hidden and sample.truth.has_exited_instance
-    for text in (sample.reason, *sample.lines, *(finding.text for finding in sample.findings if not finding.is_over)):
+    for text in (sample.reason, *sample.lines, *(finding.text for finding in sample.findings if not finding.is_resolved)):
         if RUNS.search(text) and not may_say_runs:
             yield Falsehood("process runs", sample, str(text))
         if EXITED.search(text) and not may_say_exited:

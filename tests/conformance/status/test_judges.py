@@ -14,11 +14,11 @@ ENDED = Truth(is_running=False, has_exited_instance=True)
 
 
 def hint(kind: str, text: str = "A text.") -> SimpleNamespace:
-    return SimpleNamespace(kind=kind, severity="hint", text=text, is_over=False)
+    return SimpleNamespace(kind=kind, severity="hint", text=text, is_resolved=False)
 
 
 def warning(kind: str, text: str = "A text.") -> SimpleNamespace:
-    return SimpleNamespace(kind=kind, severity="warning", text=text, is_over=False)
+    return SimpleNamespace(kind=kind, severity="warning", text=text, is_resolved=False)
 
 
 def track_of(mode: str, statuses: str, findings: tuple[SimpleNamespace, ...] = (), lines: tuple[str, ...] = (), **facts: object) -> Track:

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractButton
 from kafkalab.analysis.ranking import Rank
 from kafkalab.analysis.telemetry import ledger as lg
 from kafkalab.analysis.telemetry.applications import ApplicationKey, ApplicationSummary, InstanceSummary, TopicReads
-from kafkalab.analysis.telemetry.findings import Deed, FindingsKey, FindingsLevel
+from kafkalab.analysis.telemetry.findings import FindingsKey, FindingsLevel, QuickFix
 from kafkalab.ui.features.flow.caption import Subject
 from kafkalab.ui.features.flow.caption_order import captions_of
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
@@ -134,17 +134,17 @@ def test_an_outage_claims_no_safety_without_a_ledger(model, cluster):
 
 def test_an_error_that_ends_is_resolved_once(model, findings):
     tell(model, "stuck", finding("no-progress", application="flights"))
-    tell(model, "ok", finding("no-progress", application="flights", is_over=True))
+    tell(model, "ok", finding("no-progress", application="flights", is_resolved=True))
     assert not findings.entries
     assert [entry.rank for entry in findings.resolved()] == [Rank.ERROR]
     findings.clear()
     assert not findings.resolved()
 
 
-@pytest.mark.parametrize("is_over", [False, True])
-def test_a_partitioner_mismatch_is_one_row(model, findings, is_over):
+@pytest.mark.parametrize("is_resolved", [False, True])
+def test_a_partitioner_mismatch_is_one_row(model, findings, is_resolved):
     kinds = ("keys-not-copartitioned", "key-in-two-partitions")
-    tell(model, "ok", *(finding(kind, application="flights", is_over=is_over) for kind in kinds))
+    tell(model, "ok", *(finding(kind, application="flights", is_resolved=is_resolved) for kind in kinds))
     assert len([*findings.entries, *findings.resolved()]) == 1
 
 
@@ -224,9 +224,9 @@ def test_a_mystery_lesson_hides_the_list(model, cluster, make_window):
 def test_a_crash_loop_is_one_entry_and_is_not_also_resolved(model, findings):
     tell(model, "exited", BAD_RECORD)
     since_ms = findings.entries[0].since_ms
-    tell(model, "ok", replace(BAD_RECORD, is_over=True))
+    tell(model, "ok", replace(BAD_RECORD, is_resolved=True))
     tell(model, "ok", is_certain=False)
-    tell(model, "stuck", replace(BAD_RECORD, is_over=True), finding("same-records-each-start", application="flights"))
+    tell(model, "stuck", replace(BAD_RECORD, is_resolved=True), finding("same-records-each-start", application="flights"))
     assert [entry.since_ms for entry in findings.entries] == [since_ms]
     assert not findings.resolved()
 
@@ -250,7 +250,7 @@ def test_a_hung_consumer_that_leaves_its_group_has_stopped_since_it_left(model, 
 @pytest.mark.parametrize(("began_ms", "count"), [(1, 1), (-60_000, 2)], ids=["during", "before"])
 def test_a_symptom_that_was_hidden_is_not_resolved_separately(model, findings, began_ms, count):
     cause = replace(finding("same-offset", "billing", application="flights"), first_ms=model.now_ms)
-    symptom = finding("no-progress", "billing", application="flights", is_over=True)
+    symptom = finding("no-progress", "billing", application="flights", is_resolved=True)
     symptom = replace(symptom, first_ms=model.now_ms + began_ms, last_ms=model.now_ms + began_ms)
     tell(model, "stuck", cause)
     tell(model, "ok", symptom)
@@ -279,7 +279,7 @@ def test_a_misspelled_topic_is_marked_and_leads_to_its_records(model, findings):
 
 
 INJECTED = replace(
-    finding("injected-fault", application="flights"), severity="hint", deed=Deed("End the fault", "remove_rule", (("rule_id", 1),))
+    finding("injected-fault", application="flights"), severity="hint", action=QuickFix("End the fault", "remove_rule", (("rule_id", 1),))
 )
 
 
@@ -304,7 +304,7 @@ def test_a_rebalance_that_waits_for_a_rule_has_no_entry_of_its_own(model, findin
 
 
 def test_a_service_that_failed_to_start_is_a_warning_until_it_is_dismissed(model, findings):
-    rejection = replace(finding("rejected-request", application="flights", is_over=True), last_ms=model.now_ms)
+    rejection = replace(finding("rejected-request", application="flights", is_resolved=True), last_ms=model.now_ms)
     tell(model, "exited", rejection, has_ended_before_work=True)
     assert outline(findings) == [(Rank.WARNING, "flights")]
     assert not findings.resolved()
@@ -386,7 +386,7 @@ def test_a_long_pill_moves_no_button(cluster, make_window, width):
 def test_a_resolved_problem_keeps_its_present_tense_and_its_rates_for_the_details(model, findings, status, snapshot):
     slow = replace(finding("falling-behind", application="flights"), title="Slow", text="flights is slow. It processes 2 per second.")
     tell(model, status, slow)
-    tell(model, "ok", replace(slow, is_over=True))
+    tell(model, "ok", replace(slow, is_resolved=True))
     summary, details = findings.resolved()[0].text.splitlines()
     assert summary == snapshot
     assert details == slow.text

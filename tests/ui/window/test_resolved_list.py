@@ -24,7 +24,7 @@ def have_problem(model, status, name="flights"):
 
 
 def past_warning(model, text="It lost a record.", group="", *, application, client_id="rdkafka"):
-    warning = replace(finding("slow-send", group), application=application, client_id=client_id, title="Slow", text=text, is_over=True)
+    warning = replace(finding("slow-send", group), application=application, client_id=client_id, title="Slow", text=text, is_resolved=True)
     return replace(warning, first_ms=model.now_ms, last_ms=model.now_ms)
 
 

@@ -24,9 +24,9 @@ def exited(name="billing", *, lag=0, exit_status=None, known_by="process", **fie
 
 def finding(kind, application="billing", severity="warning", **fields):
     empty = dict.fromkeys(("text", "advice", "title", "setting", "library", "group", "topic", "subject"), "")
-    times = {"first_ms": 0, "last_ms": 0, "is_over": False}
+    times = {"first_ms": 0, "last_ms": 0, "is_resolved": False}
     return Finding(
-        kind=kind, client_id="c", application=application, severity=severity, request_ids=(), deed=None, **(empty | times | fields)
+        kind=kind, client_id="c", application=application, severity=severity, request_ids=(), action=None, **(empty | times | fields)
     )
 
 
@@ -81,10 +81,10 @@ def test_a_service_that_ends_without_an_explanation_is_uncertain(fields, expecte
     assert ranks([exited(was_service=True, **fields)]) == expected
 
 
-@pytest.mark.parametrize("is_over", [False, True])
+@pytest.mark.parametrize("is_resolved", [False, True])
 @pytest.mark.parametrize(("exit_status", "state", "rank"), [(None, "turned-away", Rank.WARNING), (1, "crashed", Rank.ERROR)])
-def test_a_rejection_explains_an_exit_before_any_work_even_after_it_has_expired(is_over, exit_status, state, rank):
-    rejection = finding("rejected-request", severity="hint", is_over=is_over)
+def test_a_rejection_explains_an_exit_before_any_work_even_after_it_has_expired(is_resolved, exit_status, state, rank):
+    rejection = finding("rejected-request", severity="hint", is_resolved=is_resolved)
     (problem,) = ranked_problems([exited(has_ended_before_work=True, exit_status=exit_status)], [rejection])
     assert problem == Problem(rank, "billing", state, (rejection,))
     assert problem.is_exit
@@ -101,9 +101,9 @@ def test_a_rejection_explains_an_exit_before_any_work_even_after_it_has_expired(
         pytest.param({}, {"application": "shop"}, id="another application"),
     ],
 )
-@pytest.mark.parametrize(("is_over", "expected"), [(False, [Rank.ADVICE]), (True, [])])
-def test_other_exits_are_not_blamed_on_a_rejection(fields, changes, is_over, expected):
-    hint = replace(finding("rejected-request", severity="hint", is_over=is_over), **changes)
+@pytest.mark.parametrize(("is_resolved", "expected"), [(False, [Rank.ADVICE]), (True, [])])
+def test_other_exits_are_not_blamed_on_a_rejection(fields, changes, is_resolved, expected):
+    hint = replace(finding("rejected-request", severity="hint", is_resolved=is_resolved), **changes)
     assert ranks([exited(**{"has_ended_before_work": True} | fields)], [hint]) == expected
 
 
@@ -123,7 +123,7 @@ def test_a_status_absorbs_the_findings_that_explain_it_and_no_others():
 
 
 def test_a_resolved_finding_is_not_a_problem():
-    assert ranks([summary()], [finding("keys-ignored", is_over=True)]) == []
+    assert ranks([summary()], [finding("keys-ignored", is_resolved=True)]) == []
 
 
 def test_dead_letters_are_a_warning_although_their_finding_is_a_hint():
@@ -178,9 +178,9 @@ def test_findings_follow_the_ranks_of_their_problems_and_resolved_findings_come_
         finding("keys-ignored", first_ms=8),
         finding("dead-lettered", severity="hint", first_ms=1),
         finding("tiny-batches", severity="hint"),
-        finding("rejected-request", "dead", is_over=True, first_ms=5),
-        finding("throttled", is_over=True, first_ms=4),
-        finding("slow-send", severity="hint", is_over=True, first_ms=6),
+        finding("rejected-request", "dead", is_resolved=True, first_ms=5),
+        finding("throttled", is_resolved=True, first_ms=4),
+        finding("slow-send", severity="hint", is_resolved=True, first_ms=6),
     ]
     summaries = [summary(), exited("dead", exit_status=1, has_ended_before_work=True)]
     assert ranking.ranked_findings(summaries, expected[::-1]) == expected

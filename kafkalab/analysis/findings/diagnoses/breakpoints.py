@@ -7,12 +7,12 @@ from kafkalab.analysis.applications.pauses import SETTLES_WITHIN_MS
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
 from kafkalab.analysis.telemetry.breakpoints import BreakpointWaitKey
-from kafkalab.analysis.telemetry.findings import Deed, Finding
+from kafkalab.analysis.telemetry.findings import Finding, QuickFix
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, TransactionTimedOut
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 
-_WAIT: Final = Deed(translatable("Wait at breakpoints"), "wait_at_breakpoints", (("on", True),))
+_WAIT: Final = QuickFix(translatable("Wait at breakpoints"), "wait_at_breakpoints", (("on", True),))
 
 
 class TimedOutWhilePaused(ClientDiagnosis):
@@ -41,8 +41,8 @@ class TimedOutWhilePaused(ClientDiagnosis):
     def review(self) -> None:
         if self._is_waiting:
             for key, finding in list(self.findings.items()):
-                if finding.deed is not None:
-                    self.findings[key] = replace(finding, deed=None)
+                if finding.action is not None:
+                    self.findings[key] = replace(finding, action=None)
                     self.resolve(*key)
 
     @property
@@ -62,7 +62,7 @@ class TimedOutWhilePaused(ClientDiagnosis):
                 )
                 self.report(member.client, text, subject=event.group_id, group=event.group_id, advice=advice, setting="session.timeout.ms")
             else:
-                self.report(member.client, text, subject=event.group_id, group=event.group_id, deed=_WAIT)
+                self.report(member.client, text, subject=event.group_id, group=event.group_id, action=_WAIT)
 
     def _was_paused(self, client: Client, instance_id: str) -> bool:
         """Whether a member's process was paused lately. If it has exited since, that is what has ended its session."""
@@ -76,7 +76,7 @@ class TimedOutWhilePaused(ClientDiagnosis):
             if process.is_paused and event.producer_id in process.producer_ids and not self._is_waiting:
                 client = self._producer(process.application, event.transactional_id)
                 text = translatable("Transaction {name} timed out while {client} was paused, so its producer is fenced.")
-                self.report(client, text.format(client=client, name=event.transactional_id), subject=event.transactional_id, deed=_WAIT)
+                self.report(client, text.format(client=client, name=event.transactional_id), subject=event.transactional_id, action=_WAIT)
 
     def _producer(self, name: str, transactional_id: str) -> Client:
         application = self.cluster.applications.by_name.get(name)

@@ -121,7 +121,7 @@ class ReconnectStorm(ClientDiagnosis):
     def review(self) -> None:
         # Clients that start together can close their bootstrap connections before they open the others.
         for (client, subject), finding in list(self.findings.items()):
-            if not finding.is_warning and not finding.is_over and self._is_bootstrapping(client.family):
+            if not finding.is_warning and not finding.is_resolved and self._is_bootstrapping(client.family):
                 self.resolve(client, subject)
 
     def _is_bootstrapping(self, family: Client) -> bool:

@@ -65,7 +65,7 @@ class ExceptionInOutput(OutcomeDiagnosis):
             # A later start has printed it, so the finding begins again.
             self.resolve(client, before.subject)
         is_recent = self.cluster.now_ms - exception.last_ms <= self.lasts_ms
-        if exception.may_be_cause or is_recent or (before is not None and not before.is_over):
+        if exception.may_be_cause or is_recent or (before is not None and not before.is_resolved):
             self._report(client, exception, application)
 
     def _report(self, client: Client, exception: ExceptionSummary, application: Application) -> None:

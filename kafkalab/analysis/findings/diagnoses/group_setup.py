@@ -71,7 +71,7 @@ class DifferentSubscriptions(ClientDiagnosis):
 
     def causes(self) -> Iterator[tuple[str, Verdict]]:
         """Mark the subscribers of a topic that none of them was assigned. KafkaJS assigns only the topics of the group's leader."""
-        active = [finding for finding in self.findings.values() if not finding.is_over and finding.group in self.cluster.groups]
+        active = [finding for finding in self.findings.values() if not finding.is_resolved and finding.group in self.cluster.groups]
         lasting = {finding.group for finding in active if finding.is_warning}
         for name in {finding.group for finding in active}:
             members = list(self.cluster.members_of(self.cluster.groups[name]))

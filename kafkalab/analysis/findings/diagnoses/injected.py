@@ -5,7 +5,7 @@ from typing import Final
 from kafkalab.analysis.applications.faults import RuleStreak
 from kafkalab.analysis.findings.clients import Client
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
-from kafkalab.analysis.telemetry.findings import Deed
+from kafkalab.analysis.telemetry.findings import QuickFix
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry.levels import RulesKey
 
@@ -43,8 +43,8 @@ class InjectedFault(ClientDiagnosis):
                 "Rule {rule} dropped one {api} request of {client}, or its response. The client gets no more responses from node {node} "
                 "until it reconnects."
             ).format(rule=streak.rule_id, api=streak.api, client=client, node=streak.silent_node_id)
-        deed = Deed(translatable("End the fault"), "remove_rule", (("rule_id", streak.rule_id), ("disconnect", True)))
-        self.report(client, text, subject=str(streak.rule_id), deed=deed, since_ms=streak.first_ms, instances=(streak.instance,))
+        action = QuickFix(translatable("End the fault"), "remove_rule", (("rule_id", streak.rule_id), ("disconnect", True)))
+        self.report(client, text, subject=str(streak.rule_id), action=action, since_ms=streak.first_ms, instances=(streak.instance,))
 
 
 DIAGNOSES: Final = (InjectedFault,)

@@ -13,7 +13,7 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import ConnectionId, Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.telemetry.exited_members import ExitedMemberRemoved
-from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId
+from kafkalab.analysis.telemetry.findings import Finding, QuickFix, RequestId
 from kafkalab.common.texts import translatable
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.protocol.apis import ApiKey
@@ -211,8 +211,8 @@ class MissedHeartbeats(_Removal):
         cluster = self.cluster
         for key, finding in list(self.findings.items()):
             # The action is offered again below if the member is still in its group.
-            if finding.deed is not None:
-                self.findings[key] = replace(finding, deed=None)
+            if finding.action is not None:
+                self.findings[key] = replace(finding, action=None)
         for name, group in cluster.groups.items():
             members = list(cluster.members_of(group))
             # Report exited members last, because the members of one client share a finding, and only these have an action.
@@ -233,7 +233,7 @@ class MissedHeartbeats(_Removal):
                     severity=self.graded(member.client, name, is_warning=False),
                     advice=self._advice_to_close(name),
                     setting=_session_setting(member.protocol),
-                    deed=Deed(translatable("Remove member"), "remove_exited_members", (("group", name),)) if is_exited else None,
+                    action=QuickFix(translatable("Remove member"), "remove_exited_members", (("group", name),)) if is_exited else None,
                 )
 
     def _has_disconnected(self, member: SeenMember) -> bool:

@@ -68,7 +68,7 @@ class QuitsAfterBatch(RecordDiagnosis):
     def _resolve_passed(self) -> None:
         """Resolve the findings whose records a later start has got past. Under steady traffic, it always has others uncommitted."""
         for key, finding in list(self.findings.items()):
-            if finding.is_over or (application := self.cluster.applications.by_name.get(finding.application)) is None:
+            if finding.is_resolved or (application := self.cluster.applications.by_name.get(finding.application)) is None:
                 continue
             reading = application.readings.get((finding.group, finding.topic))
             last_offsets = {each.partition: each.end_offset - 1 for each in finding.candidates} or {finding.partition: finding.offset}
@@ -78,7 +78,7 @@ class QuitsAfterBatch(RecordDiagnosis):
     def _is_due(self, reading: Reading, progress: Progress) -> bool:
         """Whether there is news: more records, or an exit status that arrived after the consumer had left its group."""
         finding = self.findings.get((client_key(progress.client), subject_of(reading)))
-        is_only_hint = finding is not None and not finding.is_warning and not finding.is_over
+        is_only_hint = finding is not None and not finding.is_warning and not finding.is_resolved
         return self.is_new(reading, progress) or (is_only_hint and progress.client.instance.has_failed)
 
     def _examine(self, reading: Reading, abandoned: list[Progress]) -> None:

@@ -17,7 +17,7 @@ from kafkalab.analysis.findings.skipped import added
 from kafkalab.analysis.findings.suspects import EXTEND_ERROR_HANDLER
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.requests.partitions import PartitionFacts
-from kafkalab.analysis.telemetry.findings import Deed, Finding, RequestId, SkippedRange
+from kafkalab.analysis.telemetry.findings import Finding, QuickFix, RequestId, SkippedRange
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
@@ -110,7 +110,7 @@ class OpenTransaction(ClientDiagnosis):
             group=self.cluster.group_of(client, topic, position.request),
             topic=topic,
             proof=[position.request],
-            deed=Deed(translatable("Abort transaction"), "abort_transaction", (("transactional_id", name),)),
+            action=QuickFix(translatable("Abort transaction"), "abort_transaction", (("transactional_id", name),)),
             since_ms=holder.started_ms,
             severity=self.graded(client, place, is_warning=False) if is_expected else None,
             verdict=Verdict("waiting", translatable("An open transaction keeps it from reading {partition}.").format(partition=place)),
@@ -249,7 +249,7 @@ class SameOffset(ClientDiagnosis):
     def causes(self) -> Iterator[tuple[str, Verdict]]:
         # A consumer that commits is judged by its commits, because it may give up on the record and carry on.
         for finding in self.findings.values():
-            if not finding.is_over and self._has_never_committed(finding.application, finding.group, finding.topic):
+            if not finding.is_resolved and self._has_never_committed(finding.application, finding.group, finding.topic):
                 if finding.is_warning:
                     reason = translatable("It fetches the same records of {topic} again and again, and has committed nothing.")
                 else:

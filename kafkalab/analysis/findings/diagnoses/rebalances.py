@@ -77,7 +77,7 @@ class RebalanceLoop(ClientDiagnosis):
         # Report the client that has used the most member ids. If this problem is already being reported for the group, keep reporting the
         # same client.
         ((busiest, _),) = Counter(member.client for member in reversed(members)).most_common(1)
-        client = next((Client.of(each) for each in self.findings.values() if each.group == name and not each.is_over), busiest)
+        client = next((Client.of(each) for each in self.findings.values() if each.group == name and not each.is_resolved), busiest)
         if self._is_crash_loop(client, name):
             return
         text = translatable("Group {group} has rebalanced at least {times} times in {span}. Most recent cause: {cause}.").format(

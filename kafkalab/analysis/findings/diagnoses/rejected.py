@@ -38,7 +38,7 @@ CARRIES_ON_WITHIN_MS: Final = 5_000
 
 def _affects_status(cluster: ClusterMirror, finding: Finding | None) -> bool:
     """Whether a finding is an active warning about an instance that is still alive."""
-    if finding is None or finding.is_over or not finding.is_warning:
+    if finding is None or finding.is_resolved or not finding.is_warning:
         return False
     application = cluster.applications.by_name.get(finding.application)
     return application is not None and any(
@@ -88,7 +88,7 @@ class RejectedRequest(ClientDiagnosis):
         for rejection in unresolved:
             if not self._has_topic_appeared(rejection) or self._has_abandoned_lookup(rejection, connected):
                 by_error[rejection.client, rejection.error].append(rejection)
-        for client, error in [key for key, finding in self.findings.items() if key not in by_error and not finding.is_over]:
+        for client, error in [key for key, finding in self.findings.items() if key not in by_error and not finding.is_resolved]:
             if is_recoverable(error):
                 del self.findings[client, error]
             else:
@@ -100,7 +100,7 @@ class RejectedRequest(ClientDiagnosis):
                 self._waiting.add((client, error))
             finding = self.findings.get((client, error))
             is_recent = self.cluster.now_ms - rejections[-1].last_ms <= self.lasts_ms
-            if not is_recent and (finding is None or finding.is_over):
+            if not is_recent and (finding is None or finding.is_resolved):
                 self._rejections.discard(client, error)
             elif is_recent and (due := [rejection for rejection in rejections if self._is_due(rejection, client in connected)]):
                 self._report(due, is_connected=client in connected)

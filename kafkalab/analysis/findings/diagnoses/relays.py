@@ -4,13 +4,13 @@ from typing import Final
 
 from kafkalab.analysis.findings.clients import CLUSTER
 from kafkalab.analysis.findings.diagnosis import ClientDiagnosis
-from kafkalab.analysis.telemetry.findings import Deed
+from kafkalab.analysis.telemetry.findings import QuickFix
 from kafkalab.analysis.telemetry.runs import RELAYS_RUN_ID, RunKey
 from kafkalab.common.texts import translatable
 
 RESTART_MS: Final = 3_000
 """A relay that is only being restarted is back within this time."""
-_RESTORE: Final = Deed(translatable("Restore the relays"), "start_application", (("app", RELAYS_RUN_ID),))
+_RESTORE: Final = QuickFix(translatable("Restore the relays"), "start_application", (("app", RELAYS_RUN_ID),))
 
 
 class RelayLost(ClientDiagnosis):
@@ -29,7 +29,7 @@ class RelayLost(ClientDiagnosis):
         if run is None or run.ended_ms is None or not run.failure:
             self.resolve(CLUSTER)
         elif self.cluster.now_ms - run.ended_ms >= RESTART_MS:
-            self.report(CLUSTER, run.failure, deed=_RESTORE, since_ms=run.ended_ms)
+            self.report(CLUSTER, run.failure, action=_RESTORE, since_ms=run.ended_ms)
 
 
 DIAGNOSES: Final = (RelayLost,)

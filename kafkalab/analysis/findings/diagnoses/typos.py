@@ -181,7 +181,7 @@ class TopicByTypo(ClientDiagnosis):
         similar = translatable("A topic with a similar name is being read. Did you mean {near}?").format(near=new.near)
         text = joined((text, similar), " ")
         before = self.findings.get((write.client, name))
-        if before is not None and before.text == text and not before.is_over:
+        if before is not None and before.text == text and not before.is_resolved:
             return
         self._withdraw(name)
         self._near[name] = new.near

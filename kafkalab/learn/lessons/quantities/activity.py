@@ -75,4 +75,4 @@ def _check_finding(kind: str | None = None) -> None:
 def findings(facts: Facts, kind: str | None = None) -> Value:
     """The number of unresolved findings."""
     level = facts.view.get(FindingsKey())
-    return sum(not finding.is_over and kind in (None, finding.kind) for finding in level.findings) if level is not None else 0
+    return sum(not finding.is_resolved and kind in (None, finding.kind) for finding in level.findings) if level is not None else 0

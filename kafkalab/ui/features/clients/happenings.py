@@ -155,7 +155,7 @@ def _of_application(cluster: ClusterModel, application: Application) -> Iterator
             yield _row(instance.ended_ms, "○", text.format(instance=name, status=instance.exit_status), tone, marker=tr("exited"))
     for finding in cluster.findings:
         if finding.exception is None and cluster.owner_of(finding) == application.name:
-            glyph, tone = ("✓", Tone.MUTED) if finding.is_over else ("▲", Tone.WARN) if finding.is_warning else ("○", Tone.TEXT)
+            glyph, tone = ("✓", Tone.MUTED) if finding.is_resolved else ("▲", Tone.WARN) if finding.is_warning else ("○", Tone.TEXT)
             yield _row(finding.first_ms, glyph, _finding_title(finding), tone, labeled_text(cluster, finding))
     if (error := last_error(cluster, application)) is not None:
         yield _row(error.given.first_ms, "▲", error_words(error.given), Tone.WARN)

@@ -113,5 +113,5 @@ def _with_finding(context: WindowContext, handle: Callable[[Finding], None], lin
 
 
 def _run_action(context: WindowContext, finding: Finding) -> None:
-    if finding.action is not None and not finding.is_over:
+    if finding.action is not None and not finding.is_resolved:
         context.order(call(finding.action.command, **dict(finding.action.arguments)))

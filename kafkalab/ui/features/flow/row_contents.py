@@ -79,7 +79,7 @@ def blockers_of(cluster: ClusterModel, topic: str) -> dict[int, Blocker]:
         group = cluster.groups.get(finding.group)
         place = None if group is None else group.partitions.get(TopicPartition(topic, finding.partition))
         is_ahead = place is not None and is_still_ahead(finding.offset, log_start_offset=None, committed_offset=place.committed)
-        if finding.is_warning and not finding.is_over and is_ahead:
+        if finding.is_warning and not finding.is_resolved and is_ahead:
             blockers.setdefault(finding.partition, Blocker(finding.offset, tr_message(finding.text)))
     return blockers
 

@@ -52,7 +52,7 @@ def _with_labels(labels: Mapping[str, str], text: str) -> str:
 
 def unresolved(cluster: ClusterModel) -> list[Finding]:
     """The unresolved findings, most urgent first."""
-    return [finding for finding in cluster.findings if not finding.is_over]
+    return [finding for finding in cluster.findings if not finding.is_resolved]
 
 
 def of_application(cluster: ClusterModel, name: str) -> list[Finding]:

@@ -95,11 +95,11 @@ def counted_skips(cluster: ClusterModel, after_ms: float) -> Iterator[Finding]:
             advice=translatable("To process them, reset the group's offsets."),
             first_ms=min(entry.step.at_ms for entry in entries),
             last_ms=last_ms,
-            is_over=True,
+            is_resolved=True,
             setting="",
             library="",
             request_ids=(),
-            deed=None,
+            action=None,
             skipped=SkippedRecords(cluster.topics[topic].topic_id, records, tuple(ranges[:RANGES_MAX]), last_ms),
         )
 

@@ -69,8 +69,8 @@ def _grouped(cluster: ClusterModel, findings: RankedList, *, with_routine: bool)
         is_routine = is_normal(given)
         if (with_routine or not is_routine) and not findings.is_cleared(given.last_ms):
             name = listed_name(cluster, row.entry)
-            is_over = not is_routine and is_overcome(cluster, cluster.applications.get(name), given)
-            groups[_ErrorKey(name, given.error, is_routine, is_over)].append(row)
+            is_resolved = not is_routine and is_overcome(cluster, cluster.applications.get(name), given)
+            groups[_ErrorKey(name, given.error, is_routine, is_resolved)].append(row)
     return {key: sorted(rows, key=lambda row: -row.given.last_ms) for key, rows in groups.items()}
 
 

@@ -258,7 +258,7 @@ def test_the_record_that_blocks_a_group_is_marked_in_a_long_log(model):
 
 
 @pytest.mark.parametrize(
-    ("committed", "changes", "offsets"), [(4, {}, [4]), (5, {}, []), (4, {"is_over": True}, []), (4, {"severity": "hint"}, [])]
+    ("committed", "changes", "offsets"), [(4, {}, [4]), (5, {}, []), (4, {"is_resolved": True}, []), (4, {"severity": "hint"}, [])]
 )
 def test_only_a_current_warning_about_an_uncommitted_record_marks_it(model, committed, changes, offsets):
     commit(model, "billing", committed)

@@ -9,7 +9,7 @@ from kafkalab.ui.model.core.entities import Group
 from kafkalab.ui.model.listings.findings import of_application, of_group
 
 
-def finding(kind: str, group: str = "", *, application: str = "billing.py", is_over: bool = False) -> Finding:
+def finding(kind: str, group: str = "", *, application: str = "billing.py", is_resolved: bool = False) -> Finding:
     texts = dict.fromkeys(("text", "advice", "title", "setting", "library", "topic", "subject"), "")
     return Finding(
         kind=kind,
@@ -19,9 +19,9 @@ def finding(kind: str, group: str = "", *, application: str = "billing.py", is_o
         severity="warning",
         first_ms=0,
         last_ms=0,
-        is_over=is_over,
+        is_resolved=is_resolved,
         request_ids=(),
-        deed=None,
+        action=None,
         **texts,
     )
 
@@ -35,7 +35,7 @@ def test_each_kind_of_finding_has_a_lesson_that_exists() -> None:
 def test_a_finding_is_hidden_for_a_same_named_client_and_once_resolved() -> None:
     model = ClusterModel()
     slow, tiny = finding("max-poll-interval", "billing"), finding("tiny-batches", application="importer.py")
-    model.apply([], {FindingsKey(): FindingsLevel(findings=(slow, tiny, finding("same-offset", "audit", is_over=True)))}, 0, 1.0)
+    model.apply([], {FindingsKey(): FindingsLevel(findings=(slow, tiny, finding("same-offset", "audit", is_resolved=True)))}, 0, 1.0)
     model.groups.update(billing=Group("billing"), audit=Group("audit"))
     assert (of_group(model, "billing"), of_group(model, "audit")) == (slow, None)
     assert [of_application(model, name) for name in ("billing.py", "importer.py", "shop")] == [[slow], [tiny], []]

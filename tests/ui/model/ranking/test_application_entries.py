@@ -7,7 +7,7 @@ import pytest
 
 from kafkalab.analysis.ranking import UNPROVEN_MS, Rank
 from kafkalab.analysis.telemetry.applications import InstanceSummary
-from kafkalab.analysis.telemetry.findings import Deed
+from kafkalab.analysis.telemetry.findings import QuickFix
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.features.groups.skip_dialog import _is_proven
 from kafkalab.ui.model.core.links import Link
@@ -31,7 +31,7 @@ def at_record(kind, offset=10**6, **fields):
 
 
 UNCERTAIN = {"is_certain": False}
-FIX = Deed("Abort transaction", "abort_transaction", ())
+FIX = QuickFix("Abort transaction", "abort_transaction", ())
 STATES = {
     "stuck": ("stuck", [], {}, Rank.ERROR),
     "possibly stuck": ("stuck", [at_record("no-progress", severity="hint")], UNCERTAIN, Rank.UNCERTAIN),
@@ -41,13 +41,18 @@ STATES = {
     "stuck in an unknown group": ("stuck", [at_record("no-progress", 0, group="gone")], {}, Rank.ERROR),
     "stopped": ("stopped", [found("stopped-consuming")], {}, Rank.ERROR),
     "falling behind": ("falling-behind", [found("falling-behind")], {}, Rank.WARNING),
-    "failing": ("failing", [found("rejected-request", "", deed=FIX)], {}, Rank.ERROR),
+    "failing": ("failing", [found("rejected-request", "", action=FIX)], {}, Rank.ERROR),
     "possibly blocked": ("ok", [at_record("never-commits", 0, severity="hint")], UNCERTAIN | {"reads": ()}, Rank.UNCERTAIN),
     "unproven": ("ok", [], UNCERTAIN, Rank.UNCERTAIN),
     "crashed": ("exited", [at_record("quits-after-batch")], {"runs": 3}, Rank.ERROR),
     "vanished": ("exited", [found("never-left", severity="hint")], {"has_abandoned_group": True}, Rank.ERROR),
     "gone": ("exited", [], {"was_service": True}, Rank.UNCERTAIN),
-    "failed to start": ("exited", [found("rejected-request", "", deed=FIX, is_over=True)], {"has_ended_before_work": True}, Rank.WARNING),
+    "failed to start": (
+        "exited",
+        [found("rejected-request", "", action=FIX, is_resolved=True)],
+        {"has_ended_before_work": True},
+        Rank.WARNING,
+    ),
     "two warnings": ("ok", [found("keys-ignored", ""), found("keys-ignored", "", subject="other", text="Another.")], {}, Rank.WARNING),
     "advice": ("ok", [found("tiny-batches", "", severity="hint")], {}, Rank.ADVICE),
     "misspelled": ("ok", [found("topic-by-typo", "", topic="clicks")], {}, Rank.WARNING),
@@ -63,7 +68,7 @@ def test_the_entry_of_each_state_and_what_is_left_of_it(model, findings, state, 
     model.now_ms += UNPROVEN_MS
     assert [entry.rank for entry in findings.entries] == [rank]
     assert described_list(findings) == snapshot(name="active")
-    tell(model, "ok", *(replace(cause, is_over=True) for cause in causes))
+    tell(model, "ok", *(replace(cause, is_resolved=True) for cause in causes))
     assert not findings.entries
     assert described_list(findings) == snapshot(name="resolved")
 
@@ -173,5 +178,5 @@ def test_a_stop_keeps_a_record_that_is_still_next_open_and_skippable(model, find
     assert "skip" in [action.action for action in findings.worst.actions]
     assert _is_proven(model, "billing", TopicPartition("orders", 0), blocking.offset)
     assert not findings.resolved()
-    tell(model, "ok", replace(blocking, is_over=True))
+    tell(model, "ok", replace(blocking, is_resolved=True))
     assert len(findings.resolved()) == 1

@@ -122,9 +122,9 @@ def test_a_long_rebalance_is_a_warning(model, findings, age_ms, expected, snapsh
     assert described_list(findings) == snapshot
 
 
-@pytest.mark.parametrize(("is_over", "titles"), [(False, ["flights"]), (True, ["billing"])])
-def test_an_active_warning_replaces_the_entry_of_its_group(model, findings, is_over, titles):
-    tell(model, "ok", finding("rebalance-blocked", "billing", application="flights", is_over=is_over))
+@pytest.mark.parametrize(("is_resolved", "titles"), [(False, ["flights"]), (True, ["billing"])])
+def test_an_active_warning_replaces_the_entry_of_its_group(model, findings, is_resolved, titles):
+    tell(model, "ok", finding("rebalance-blocked", "billing", application="flights", is_resolved=is_resolved))
     group = model.groups["billing"]
     group.state = "PreparingRebalance"
     group.rebalance_began_ms = model.now_ms - LONG_REBALANCE_MS

@@ -45,7 +45,7 @@ def cause(kind, offset=-1, **fields):
 
 def skip(model, end=10, **fields):
     skipped = SkippedRecords(model.topics["orders"].topic_id, end - 3, (SkippedRange(0, 3, end),), model.now_ms)
-    return replace(cause("began-at-end"), **{"title": "Started late", "severity": "hint", "is_over": True, "skipped": skipped} | fields)
+    return replace(cause("began-at-end"), **{"title": "Started late", "severity": "hint", "is_resolved": True, "skipped": skipped} | fields)
 
 
 def ranks(findings):
@@ -64,7 +64,7 @@ def details(findings):
 def test_a_resolved_row_keeps_its_best_explanation(model, findings, sequel):
     best = cause("quits-after-batch", 12)
     tell(model, "exited", best, **VANISHED)
-    tell(model, "exited", replace(best, is_over=True), sequel, **VANISHED)
+    tell(model, "exited", replace(best, is_resolved=True), sequel, **VANISHED)
     tell(model, "ok")
     assert details(findings) == [[best.text]]
 
@@ -99,10 +99,10 @@ def test_a_corrected_record_is_not_kept(model, findings):
     assert details(findings) == [[cause("no-progress", 12).text]]
 
 
-@pytest.mark.parametrize("is_over", [False, True])
+@pytest.mark.parametrize("is_resolved", [False, True])
 @pytest.mark.parametrize(("severity", "rank"), [("hint", Rank.ADVICE), ("warning", Rank.WARNING)])
-def test_skipped_records_are_one_entry_until_it_is_dismissed(model, findings, severity, rank, is_over):
-    tell(model, "ok", skip(model, severity=severity, is_over=is_over))
+def test_skipped_records_are_one_entry_until_it_is_dismissed(model, findings, severity, rank, is_resolved):
+    tell(model, "ok", skip(model, severity=severity, is_resolved=is_resolved))
     assert ranks(findings) == [rank]
     assert not findings.resolved()
     assert findings.about([Link.application("flights")]) == findings.entries
@@ -133,7 +133,7 @@ def test_a_dismissed_entry_does_not_return_when_a_finding_goes(model, findings):
 
 
 def test_a_crash_that_skips_a_record_is_not_listed_twice(model, findings):
-    tell(model, "exited", skip(model, kind="crash-skips-record", severity="warning", is_over=False))
+    tell(model, "exited", skip(model, kind="crash-skips-record", severity="warning", is_resolved=False))
     assert ranks(findings) == [Rank.ERROR]
 
 

@@ -338,4 +338,4 @@ def test_an_exceeded_poll_interval_outlasts_the_idle_connections_while_records_w
     working.cluster.connections.clear()
     working.run(10)
     (finding,) = diagnosis.findings.values()
-    assert finding.is_over != do_records_wait
+    assert finding.is_resolved != do_records_wait

@@ -36,8 +36,8 @@ def finding(kind: str = SYMPTOM, **changes: Any) -> Finding:
         ({}, {"client_id": "mailer"}, False),
         ({}, {"group": "refunds"}, False),
         ({"severity": "hint"}, {}, False),
-        ({"is_over": True}, {"last_ms": 90_000}, False),
-        ({"first_ms": 90_000}, {"is_over": True}, False),
+        ({"is_resolved": True}, {"last_ms": 90_000}, False),
+        ({"first_ms": 90_000}, {"is_resolved": True}, False),
     ],
 )
 def test_a_cause_hides_only_its_own_symptoms(cause: dict[str, Any], symptom: dict[str, Any], is_hidden: bool) -> None:

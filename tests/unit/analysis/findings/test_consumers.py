@@ -10,7 +10,7 @@ from kafkalab.analysis.findings.diagnoses.unfinished import NeverFetched
 from kafkalab.analysis.findings.diagnoses.waiting import AddressNotReached, UnknownTopic
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
-from kafkalab.analysis.telemetry.findings import Deed
+from kafkalab.analysis.telemetry.findings import QuickFix
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
@@ -183,7 +183,7 @@ def test_kafka_streams_may_close_without_leaving(client_id, count):
 def test_the_actions_of_several_findings_are_withdrawn_together():
     diagnosis = MissedHeartbeats(ClusterMirror())
     for group in ("billing", "shipping"):
-        diagnosis.report(Client("shop.py", ""), "", subject=group, deed=Deed("Remove member", "remove_exited_members", ()))
+        diagnosis.report(Client("shop.py", ""), "", subject=group, action=QuickFix("Remove member", "remove_exited_members", ()))
     diagnosis.review()
     assert [finding.action for finding in diagnosis.findings.values()] == [None, None]
 

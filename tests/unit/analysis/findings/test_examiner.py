@@ -83,7 +83,7 @@ def test_an_event_finding_uses_library_terms_and_resolves_after_a_minute() -> No
     assert str(finding) == "warning [happening]: kafkajs did it. Change fromBeginning."
     assert [request[-1] for request in finding.request_ids] == [0, 1, 2, 3, 96, 97, 98, 99] and len(finding.request_ids) == PROOFS_MAX
     assert isinstance(pickle.loads(pickle.dumps(finding)).advice, Translatable)
-    assert [bench.at(seconds)[0].is_over for seconds in (61, 62)] == [False, True]
+    assert [bench.at(seconds)[0].is_resolved for seconds in (61, 62)] == [False, True]
 
 
 def test_a_state_finding_becomes_a_warning_in_a_stable_cluster_and_reports_its_resolution() -> None:

@@ -159,8 +159,8 @@ def test_a_classic_streams_group_gets_at_most_a_hint(
     assert [finding.severity for finding in cluster.findings()] == severities
 
 
-@pytest.mark.parametrize(("partitioner", "is_over"), [("murmur2", True), ("CRC32", False)])
-def test_the_warning_ends_when_the_keys_are_written_to_matching_partitions(partitioner: str, is_over: bool) -> None:
+@pytest.mark.parametrize(("partitioner", "is_resolved"), [("murmur2", True), ("CRC32", False)])
+def test_the_warning_ends_when_the_keys_are_written_to_matching_partitions(partitioner: str, is_resolved: bool) -> None:
     cluster = Cluster(orders=6, payments=6)
     part = SubtopologyFacts("0", copartitioned=(("orders", "payments"),))
     cluster.read("sticky", group_type="streams", streams=StreamsFacts(subtopologies=(part,)))
@@ -168,4 +168,4 @@ def test_the_warning_ends_when_the_keys_are_written_to_matching_partitions(parti
     cluster.write("bank", "payments", "CRC32", NUMBERS)
     cluster.findings()
     cluster.write("bank", "payments", partitioner, NUMBERS)
-    assert [finding.is_over for finding in cluster.findings() if finding.kind == "keys-not-copartitioned"] == [is_over]
+    assert [finding.is_resolved for finding in cluster.findings() if finding.kind == "keys-not-copartitioned"] == [is_resolved]

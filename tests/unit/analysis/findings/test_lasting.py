@@ -18,7 +18,7 @@ def stands_an_hour_later(diagnosis: ClientDiagnosis) -> bool:
     diagnosis.cluster.now_ms += 3_600_000
     diagnosis.expire_stale()
     (finding,) = diagnosis.findings.values()
-    return not finding.is_over
+    return not finding.is_resolved
 
 
 def test_a_mistyped_topic_finding_stays_active_until_the_topic_is_deleted() -> None:

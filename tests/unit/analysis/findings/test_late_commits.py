@@ -62,7 +62,7 @@ def test_a_warning_is_resolved_rather_than_withdrawn_by_the_next_session():
     (warning,) = report_commit(diagnosis, 2, 110)
     read_and_leave(diagnosis, 1_000, start=2)
     (finding,) = report_commit(diagnosis, 5, 1_010)
-    assert finding.is_over and finding.text == f"{warning.text} This problem has been resolved."
+    assert finding.is_resolved and finding.text == f"{warning.text} This problem has been resolved."
 
 
 def test_a_warning_is_resolved_rather_than_withdrawn_by_an_offset_reset():
@@ -70,7 +70,7 @@ def test_a_warning_is_resolved_rather_than_withdrawn_by_an_offset_reset():
     read_and_leave(diagnosis, 100)
     report_commit(diagnosis, 2, 110)
     (finding,) = report_commit(diagnosis, 5, 1_000, client_id="admin")
-    assert finding.is_over
+    assert finding.is_resolved
 
 
 def test_a_late_commit_withdraws_the_report_of_a_repeated_start():

@@ -1,5 +1,5 @@
-"""Tests that telemetry classes and fields are not renamed. Recordings store these names, and readers skip unknown names, so a rename would
-silently lose data.
+"""Tests that telemetry classes and fields are not renamed without a mapping in the reader. Recordings store these names, and readers skip
+unknown names, so a rename would silently lose data.
 """
 
 from pathlib import Path
@@ -10,15 +10,19 @@ import pytest
 from kafkalab.analysis.recording.blocks import BlockKind
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.frames import encode_frame
+from kafkalab.analysis.telemetry.findings import FindingsKey, QuickFix
 from tests.unit.analysis.recording.samples import blocks_of
 
 RELEASED = sorted(Path(__file__).parent.glob("all-classes-*.kafkalab"))
 """One recording per release, with a single frame that contains a sample of every event and gauge."""
+FINDING_FIELDS = {"deed": "action", "is_over": "is_resolved"}
 
 
 def assert_contains(current, stored, where):
     """Later versions may add fields, but every stored value must still be there."""
     if isinstance(stored, dict):
+        if "deed" in stored:
+            stored = {FINDING_FIELDS.get(name, name): value for name, value in stored.items()}
         assert stored.keys() <= current.keys(), where
         for name, value in stored.items():
             assert_contains(current[name], value, f"{where}.{name}")
@@ -39,3 +43,16 @@ def test_every_class_and_field_of_a_released_recording_is_read(path):
     assert stored_events and stored_levels
     assert_contains(dict(events), dict(stored_events), "events")
     assert_contains(dict(levels), dict(stored_levels), "levels")
+
+
+@pytest.mark.parametrize("path", RELEASED, ids=lambda path: path.stem)
+def test_a_released_finding_keeps_its_action(path):
+    (block,) = (block for block in blocks_of(path) if block.kind == BlockKind.FRAMES)
+    ((_, _, _, stored_levels),) = msgspec.msgpack.decode(block.unpack())
+    ((_, stored_level),) = dict(stored_levels)["FindingsKey"]
+    stored = stored_level["findings"][0]
+    (frame,) = open_recording(path).frames()
+    finding = frame.levels[FindingsKey()].findings[0]
+    assert isinstance(finding.action, QuickFix)
+    assert finding.action.command == stored["deed"][1]
+    assert finding.is_resolved is stored["is_over"]

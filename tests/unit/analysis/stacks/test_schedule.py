@@ -39,9 +39,9 @@ def test_waits_while_a_stall_is_only_suspected() -> None:
     assert sample_times([DOUBTFUL] * 12 + [STUCK]) == [10, 12]
 
 
-@pytest.mark.parametrize(("is_over", "times"), [(False, [0]), (True, [])])
-def test_an_active_finding_is_a_stall(is_over: bool, times: list[int]) -> None:
-    assert sample_times([HEALTHY], SimpleNamespace(kind="max-poll-interval", application="billing", is_over=is_over)) == times
+@pytest.mark.parametrize(("is_resolved", "times"), [(False, [0]), (True, [])])
+def test_an_active_finding_is_a_stall(is_resolved: bool, times: list[int]) -> None:
+    assert sample_times([HEALTHY], SimpleNamespace(kind="max-poll-interval", application="billing", is_resolved=is_resolved)) == times
 
 
 @pytest.mark.parametrize(

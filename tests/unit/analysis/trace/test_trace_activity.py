@@ -264,7 +264,7 @@ def test_records_sent_from_the_app_are_written_by_kafkalab(brokers: Brokers) -> 
         ({"group": "other"}, False),
         ({"application": "other"}, False),
         ({"severity": "hint"}, False),
-        ({"is_over": True}, False),
+        ({"is_resolved": True}, False),
         ({"kind": "dead-lettered"}, False),
         ({"first_ms": 10**15, "candidates": (OffsetRange("orders", 0, 8, 12),)}, True),
         ({"candidates": (OffsetRange("orders", 0, 10, 12),)}, False),
@@ -275,7 +275,15 @@ def test_a_reader_names_only_a_warning_that_covers_its_fetch(brokers: Brokers, c
     brokers.give(0, 20)
     fields: dict[str, Any] = dict.fromkeys(("text", "advice", "setting", "library", "subject"), "")
     fields |= {"kind": "stopped-writing", "title": "Stopped writing", "severity": "warning", "client_id": "app", "application": "app"}
-    fields |= {"group": "billing", "topic": "orders", "first_ms": 0, "last_ms": 2_000, "is_over": False, "request_ids": (), "deed": None}
+    fields |= {
+        "group": "billing",
+        "topic": "orders",
+        "first_ms": 0,
+        "last_ms": 2_000,
+        "is_resolved": False,
+        "request_ids": (),
+        "action": None,
+    }
     levels = {FindingsKey(): FindingsLevel(findings=(Finding(**fields | changes),))}
     assert [reader.warning for reader in traced(brokers, 9, levels=levels).readers] == ["Stopped writing" if is_named else ""]
 
@@ -288,8 +296,8 @@ def test_a_reader_says_why_it_skipped_a_record(brokers: Brokers, offset: int, ch
     brokers.ask(-1)
     brokers.give(5, 10)
     fields: dict[str, Any] = dict.fromkeys(("text", "advice", "setting", "library", "subject"), "")
-    fields |= {"kind": "began-at-end", "title": "Started late", "severity": "hint", "client_id": "app", "request_ids": (), "deed": None}
-    fields |= {"group": "billing", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_over": True}
+    fields |= {"kind": "began-at-end", "title": "Started late", "severity": "hint", "client_id": "app", "request_ids": (), "action": None}
+    fields |= {"group": "billing", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_resolved": True}
     finding = Finding(**fields | changes, skipped=SkippedRecords("id", 5, (SkippedRange(0, 0, 5),), 0))
     record = traced(brokers, offset, levels={FindingsKey(): FindingsLevel(findings=(finding,))})
     (reader,) = record.readers
@@ -307,8 +315,15 @@ def test_a_reader_says_why_it_skipped_a_record(brokers: Brokers, offset: int, ch
 )
 def test_a_reader_without_a_group_is_listed_where_it_skipped(brokers: Brokers, offset: int, fields: dict[str, Any], readers: Any) -> None:
     facts: dict[str, Any] = dict.fromkeys(("text", "advice", "setting", "library", "subject", "group"), "")
-    facts |= {"kind": "restart-skips-records", "title": "No group", "severity": "hint", "client_id": "app", "request_ids": (), "deed": None}
-    facts |= {"application": "tail.py", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_over": True}
+    facts |= {
+        "kind": "restart-skips-records",
+        "title": "No group",
+        "severity": "hint",
+        "client_id": "app",
+        "request_ids": (),
+        "action": None,
+    }
+    facts |= {"application": "tail.py", "topic": "orders", "first_ms": 0, "last_ms": 0, "is_resolved": True}
     finding = Finding(**facts, skipped=SkippedRecords("id", 3, (SkippedRange(0, 2, 5),), 0))
     assert traced(brokers, offset, levels={FindingsKey(): FindingsLevel(findings=(finding,))}, **fields).readers == readers
 

@@ -179,7 +179,7 @@ def test_results_and_their_schemas_have_the_documented_names(lab: Lab, examples:
     finding = call_through_json(lab, "findings", examples)[0]
     cell = call_through_json(lab, "read_records", examples)["cells"][0]
     assert {"action", "is_resolved"} <= schemas["Finding"]["properties"].keys()
-    assert (finding["action"], finding["is_resolved"]) == (finding["deed"], finding["is_over"])
+    assert {"action", "is_resolved"} <= finding.keys() and finding.keys().isdisjoint({"deed", "is_over"})
     assert "transaction_status" in schemas["RecordCell"]["properties"]
     assert cell["transaction_status"] == "plain" and "standing" not in cell
 

@@ -279,8 +279,8 @@ def test_a_timeout_names_warnings_and_dead_letters_but_no_exited_tools(lab, monk
     lab.produce("loans.DLT", "bad", key="L-1", headers=list(spring_headers("loans", 0, 0)))
     text = translatable("{client} has stopped writing.").format(client="node bank.js")
     fields = dict.fromkeys(("client_id", "advice", "title", "setting", "library", "group", "topic", "subject"), "")
-    fields |= {"first_ms": 0, "last_ms": 0, "request_ids": (), "deed": None, "severity": "warning", "text": text}
-    findings = (Finding(kind="stopped-writing", is_over=False, **fields), Finding(kind="resolved", is_over=True, **fields))
+    fields |= {"first_ms": 0, "last_ms": 0, "request_ids": (), "action": None, "severity": "warning", "text": text}
+    findings = (Finding(kind="stopped-writing", is_resolved=False, **fields), Finding(kind="resolved", is_resolved=True, **fields))
     common = {"status": "ok", "status_reason": "It keeps up.", "reads": (TopicReads("loans"),)}
     summaries = [
         ApplicationSummary(name="kcat", label="kcat", ended_ms=1, **common),

@@ -9,7 +9,7 @@ from tests.unit.analysis.findings.test_causes import finding
 
 def test_a_finding_that_has_ended_is_marked_on_its_own_line(snapshot):
     active = finding()
-    assert result_text([active, replace(active, is_over=True)]).splitlines() == snapshot
+    assert result_text([active, replace(active, is_resolved=True)]).splitlines() == snapshot
 
 
 def test_applications_are_printed_worst_first():

@@ -294,10 +294,10 @@ def test_an_exception_that_recurred_during_progress_yields_to_a_new_one_at_a_cra
     assert [each.latest.type for each in working.summary.exceptions if each.may_be_cause] == ["KeyError"]
 
 
-@pytest.mark.parametrize(("is_over", "started_after_ms", "is_shown"), [(True, 1, False), (True, -1, True), (False, 1, True)])
-def test_a_summary_leaves_out_the_resolved_findings_of_earlier_runs(working, program, capsys, is_over, started_after_ms, is_shown):
+@pytest.mark.parametrize(("is_resolved", "started_after_ms", "is_shown"), [(True, 1, False), (True, -1, True), (False, 1, True)])
+def test_a_summary_leaves_out_the_resolved_findings_of_earlier_runs(working, program, capsys, is_resolved, started_after_ms, is_shown):
     crash(program, [GOOD, BAD], [], None)
-    finding = replace(working.findings["quits-after-batch"], is_over=is_over)
+    finding = replace(working.findings["quits-after-batch"], is_resolved=is_resolved)
     summary = replace(working.summary, run_ids=("run",), findings=(finding,))
     _print_summary(SimpleNamespace(applications=lambda: [summary]), "run", started_ms=finding.last_ms + started_after_ms)
     assert (finding.text in capsys.readouterr().err) == is_shown
