@@ -46,10 +46,8 @@ def test_a_released_finding_is_accepted_over_http():
     assert arguments["finding"].application == "billing.py"
 
 
-def test_the_ledgers_offset_range_keeps_its_schema_name():
-    assert openapi_document()["components"]["schemas"]["kafkalab.cluster.queries.serialization.OffsetRange"]["required"] == ["start", "end"]
-
-
-def test_no_other_schema_is_renamed_by_a_class_with_the_same_name():
-    qualified = {name for name in openapi_document()["components"]["schemas"] if name.startswith("kafkalab")}
-    assert qualified == {"kafkalab.analysis.telemetry.evidence.OffsetRange", "kafkalab.cluster.queries.serialization.OffsetRange"}
+def test_no_schema_is_named_after_its_module():
+    """That happens if two classes have the same name, and the schemas would then be renamed whenever a module moves."""
+    schemas = openapi_document()["components"]["schemas"]
+    assert schemas["OffsetInterval"]["required"] == ["start", "end"]
+    assert not [name for name in schemas if name.startswith("kafkalab")]

@@ -47,7 +47,7 @@ _ARGUMENT_TYPES: Final[Mapping[object, object]] = {
 }
 
 
-class OffsetRange(NamedTuple):
+class OffsetInterval(NamedTuple):
     """A range of offsets; ``end`` is exclusive."""
 
     start: int
@@ -76,7 +76,7 @@ class _Conversion(NamedTuple):
 
 
 _CONVERSIONS: Final[Mapping[type, _Conversion]] = {
-    range: _Conversion(OffsetRange, lambda offsets: OffsetRange(offsets.start, offsets.stop)),
+    range: _Conversion(OffsetInterval, lambda offsets: OffsetInterval(offsets.start, offsets.stop)),
     LedgerCount: _Conversion(RecordCount, lambda count: RecordCount(int(count), count.is_lower_bound, count.entries, count.ranges)),
     ApplicationLedgers: _Conversion(dict, ApplicationLedgers.lookups),
     Event: _Conversion(NamedEvent, lambda event: NamedEvent(type(event).__name__, _field_values(event))),
