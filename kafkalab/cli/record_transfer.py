@@ -32,7 +32,7 @@ from kafkalab.records.files.exporting import Row, export_records, row_of, row_of
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, Survey
+from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, Survey
 from kafkalab.records.formats import FormatError, FormatKind, open_format
 from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.writing.conventions import TopicSurvey
@@ -43,8 +43,8 @@ STANDARD_STREAM: Final = "-"
 CLIENT_ID: Final = "kafkalab-import"
 EXIT_FAILED: Final = 1
 ACCEPTABLE: Final = (
-    *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES, Matter.OLD_TIMESTAMPS),
-    *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON, Matter.UNCOMMITTED),
+    *(ProblemKind.MIXED_COLUMNS, ProblemKind.ROUNDED_NUMBERS, ProblemKind.LOCAL_TIMES, ProblemKind.OLD_TIMESTAMPS),
+    *(ProblemKind.EMPTY_VALUES, ProblemKind.TOTAL_ROW, ProblemKind.REWRITTEN_JSON, ProblemKind.UNCOMMITTED),
 )
 """The import warnings that ``--accept`` can override. Warnings about an ambiguous layout, delimiter or header row are not included. The
 user must resolve those with the corresponding option.
@@ -52,18 +52,18 @@ user must resolve those with the corresponding option.
 _NOTICE_EVERY_S: Final = 10.0
 _SUGGESTION_TIMEOUT_S: Final = 5.0
 _FLAGS: Final = {
-    Matter.LAYOUT: ["--layout records", "--layout values", "--layout lines"],
-    Matter.DELIMITER: ["--delimiter SIGN"],
-    Matter.HEADER: ["--header-row LINE", "--no-header", "--no-header --columns NAME,NAME"],
-    Matter.ENCODING: ["--encoding NAME (cp1252, cp949, …)"],
-    Matter.PARTITIONS: ["--no-keep-partitions"],
-    Matter.TIMESTAMPS: ["--no-keep-timestamps"],
-    Matter.LOCAL_TIMES: ["--no-keep-timestamps"],
-    Matter.OLD_TIMESTAMPS: ["--no-keep-timestamps"],
-    Matter.SIZE: ["--compression zstd"],
-    Matter.KEY: ["--key-field NAME"],
-    Matter.FORMAT: ["--key-format FORMAT", "--value-format FORMAT"],
-    Matter.MIXED_COLUMNS: ["--text-columns NAME,NAME"],
+    ProblemKind.LAYOUT: ["--layout records", "--layout values", "--layout lines"],
+    ProblemKind.DELIMITER: ["--delimiter SIGN"],
+    ProblemKind.HEADER: ["--header-row LINE", "--no-header", "--no-header --columns NAME,NAME"],
+    ProblemKind.ENCODING: ["--encoding NAME (cp1252, cp949, …)"],
+    ProblemKind.PARTITIONS: ["--no-keep-partitions"],
+    ProblemKind.TIMESTAMPS: ["--no-keep-timestamps"],
+    ProblemKind.LOCAL_TIMES: ["--no-keep-timestamps"],
+    ProblemKind.OLD_TIMESTAMPS: ["--no-keep-timestamps"],
+    ProblemKind.SIZE: ["--compression zstd"],
+    ProblemKind.KEY: ["--key-field NAME"],
+    ProblemKind.FORMAT: ["--key-format FORMAT", "--value-format FORMAT"],
+    ProblemKind.MIXED_COLUMNS: ["--text-columns NAME,NAME"],
 }
 
 
@@ -108,8 +108,8 @@ def run_import(
             file.check(lambda count: _raise_if_cancelled(cancel), limits, fit)
             survey = file.survey
             _tell(" ".join(survey.description()), *survey.notes)
-            if doubts := [(matter, text) for matter, text in survey.doubts if matter not in accepted]:
-                _tell(_outcome(None), *(f"kafkalab import: {text} {_confirmation_hint(matter, survey)}" for matter, text in doubts))
+            if doubts := [(kind, text) for kind, text in survey.doubts if kind not in accepted]:
+                _tell(_outcome(None), *(f"kafkalab import: {text} {_confirmation_hint(kind, survey)}" for kind, text in doubts))
                 return EXIT_FAILED
             with closing(file.records()) as records:
                 if is_dry or client is None or fit is None:
@@ -122,7 +122,7 @@ def run_import(
                 sending.producer.key_partitioner = fit.conventions.placement.partition_of
                 sending.run(client)
     except (ValueError, ClientError) as error:
-        remedy = f" See {' or '.join(_FLAGS[error.matter])}." if isinstance(error, FileRefusal) else _topic_suggestion(error, place)
+        remedy = f" See {' or '.join(_FLAGS[error.kind])}." if isinstance(error, FileRejected) else _topic_suggestion(error, place)
         _tell(_outcome(sending), f"kafkalab import: {error}{remedy}")
         return EXIT_STOPPED if isinstance(error, Cancelled) else EXIT_FAILED
     _tell(f"Wrote {_records(sending.producer.acknowledged)} to {limits.topic}.")
@@ -202,14 +202,14 @@ def _topic_suggestion(error: Exception, place: TopicAddress | None) -> str:
     return ""
 
 
-def _confirmation_hint(matter: Matter, survey: Survey) -> str:
+def _confirmation_hint(kind: ProblemKind, survey: Survey) -> str:
     """Tell the user which flag confirms an auto-detected import setting, and which flags override that setting."""
     confirming = {
-        Matter.LAYOUT: f"--layout {survey.layout}",
-        Matter.DELIMITER: "--delimiter tab" if survey.delimiter == "\t" else f'--delimiter "{survey.delimiter}"',
-        Matter.HEADER: f"--header-row {survey.header_row}" if survey.header_row else "--no-header",
-    }.get(matter, f"--accept {matter}")
-    others = " or ".join(flag for flag in _FLAGS.get(matter, ()) if flag != confirming)
+        ProblemKind.LAYOUT: f"--layout {survey.layout}",
+        ProblemKind.DELIMITER: "--delimiter tab" if survey.delimiter == "\t" else f'--delimiter "{survey.delimiter}"',
+        ProblemKind.HEADER: f"--header-row {survey.header_row}" if survey.header_row else "--no-header",
+    }.get(kind, f"--accept {kind}")
+    others = " or ".join(flag for flag in _FLAGS.get(kind, ()) if flag != confirming)
     return f"If that is correct, use {confirming}. If not, {f'use {others}' if others else 'correct the file'}."
 
 

@@ -120,7 +120,7 @@ class Parameter:
                 return word
 
 
-class Spoken:
+class ArgumentTexts:
     """Formats a command's arguments for use in a human-readable description.
 
     Arguments are looked up by name. Node ids are replaced with display names.
@@ -151,7 +151,7 @@ class Spoken:
         )
 
 
-Says = str | Callable[[Spoken], str]
+Says = str | Callable[[ArgumentTexts], str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -290,7 +290,7 @@ class Call:
     def text(self, name_of: NameOf = lambda node_id: translatable("node {id}").format(id=node_id)) -> str:
         """Return a human-readable description of the call, such as "Isolate broker 2 from clients"."""
         values, says = self.values, self.command.marks.says
-        spoken = Spoken(values, self.command, name_of)
+        spoken = ArgumentTexts(values, self.command, name_of)
         if isinstance(says, str):
             return translatable(says).format(**{name: spoken[name] for name in values if f"{{{name}}}" in says})
         return says(spoken)

@@ -93,14 +93,14 @@ class Endpoint:
 
 
 @dataclass(frozen=True, slots=True)
-class Entrance:
+class RelayEndpoint:
     """An extra port of a listener, for the relay that takes the node's place in a Compose project."""
 
     listener: str
     host: str
     port: int
     advertised: Address
-    """The address that is advertised to the clients that come through an entrance."""
+    """The address that is advertised to the clients that come through a relay endpoint."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,8 @@ from kafkalab.cluster.queries.serialization import convert_arguments
 from kafkalab.lab.control.openapi import openapi_document
 
 RELEASED_FIELDS = {
-    Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms is_resolved request_ids action "
+    Finding: "kind client_id text advice title severity setting library group topic subject first_ms last_ms "
+    "is_resolved request_ids action "
     "application other_client_ids error partition offset",
     InstanceSummary: "id started_ms ended_ms client_ids producers consumers exit_status",
     LedgerEntry: "kind topic partition start_offset end_offset records cause step other last_ms group acks is_idempotent error failed_ms",

@@ -116,7 +116,7 @@ class _Batch(NamedTuple):
     lag: int
 
 
-class Rhythm:
+class CommitCadence:
     """How long a consumer usually takes to commit a topic while records are waiting."""
 
     def __init__(self) -> None:
@@ -189,7 +189,7 @@ class TopicPace:
     """A consumer's progress in one topic. Its topics can have different rhythms, as a retry topic and a main topic do."""
 
     is_commit: bool
-    rhythm: Rhythm = field(default_factory=Rhythm)
+    rhythm: CommitCadence = field(default_factory=CommitCadence)
     trend: Trend = field(default_factory=Trend)
     partitions: dict[int, PartitionPace] = field(default_factory=dict)
     first_records_ms: float | None = None
@@ -327,7 +327,7 @@ def _extend(wait: Wait, clock: Clock, step_ms: float, *, is_full: bool) -> None:
         wait.held_ms += step_ms
 
 
-def _grade(wait: Wait, rhythm: Rhythm, interval_ms_min: float) -> None:
+def _grade(wait: Wait, rhythm: CommitCadence, interval_ms_min: float) -> None:
     patience_ms = max(rhythm.patience_ms, PATIENCE_FACTOR_MIN * interval_ms_min)
     late_ms = rhythm.late_ms(interval_ms_min)
     patience_ms_min = PATIENCE_MS_MIN if rhythm.commits > 1 else FIRST_PATIENCE_MS

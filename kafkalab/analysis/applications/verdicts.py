@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.applications.pace import Rhythm, Wait
+from kafkalab.analysis.applications.pace import CommitCadence, Wait
 from kafkalab.analysis.telemetry.applications import Status
 from kafkalab.analysis.telemetry.group_statuses import GroupCondition
 from kafkalab.common.texts import translatable
@@ -35,7 +35,7 @@ class Stall(NamedTuple):
     """A sentence that gives the harmless explanation. Empty if the stall is certain."""
 
 
-def judge_stall(rhythm: Rhythm, late: Sequence[Wait], *, has_proof: bool, doubt: str = "") -> Stall | None:
+def judge_stall(rhythm: CommitCadence, late: Sequence[Wait], *, has_proof: bool, doubt: str = "") -> Stall | None:
     """Decide whether a consumer whose records are late in one topic is stuck. Time alone never makes that certain.
 
     :param has_proof: whether there is evidence other than the wait, such as an unusual record at the committed offset.

@@ -7,7 +7,7 @@ from kafkalab.analysis.requests.sent_records import ProduceMark
 from kafkalab.engine.telemetry.events import Event
 
 
-class Thing(NamedTuple):
+class ClusterResource(NamedTuple):
     """The cluster resource that a step in a causal chain refers to. Fields that do not apply keep their defaults."""
 
     node_id: int = -1
@@ -19,7 +19,7 @@ class Thing(NamedTuple):
     application: str = ""
 
 
-_NOTHING: Final = Thing()
+_NOTHING: Final = ClusterResource()
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +29,7 @@ class ChainStep:
     at_ms: float
     headline: str
     details: tuple[str, ...] = ()
-    thing: Thing = _NOTHING
+    thing: ClusterResource = _NOTHING
     event: Event | None = None
     is_missing: bool = False
     reason: str = ""

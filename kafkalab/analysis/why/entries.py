@@ -9,7 +9,7 @@ from typing import Final
 
 from kafkalab.analysis.requests.sent_records import ProduceMark
 from kafkalab.analysis.telemetry.ledger import LedgerEntry, LedgerStep
-from kafkalab.analysis.why.chain import ChainStep, Thing
+from kafkalab.analysis.why.chain import ChainStep, ClusterResource
 from kafkalab.analysis.why.errors import trace_removal
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults
 from kafkalab.analysis.why.tracer import SAME_COMMIT_TOLERANCE_MS, Tracer
@@ -84,7 +84,7 @@ class _EntryChainBuilder:
         remedy: str = "",
         request: ProduceMark | None = None,
     ) -> None:
-        thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
+        thing = ClusterResource(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
         details = tuple(filter(None, (*details, reason, remedy)))
         self._tracer.add(ChainStep(step.at_ms, headline, details, thing, reason=reason, request=request))
 
@@ -233,7 +233,7 @@ class _EntryChainBuilder:
         if not tracer.trace(*causes):
             tracer.missing(failed_ms, say.tr("No recorded fault explains why this attempt failed."))
         text = say.tr("{client} received {error}") if entry.error else say.tr("{client} received no response")
-        thing = Thing(attempt.node_id, client_id=entry.client_id, application=entry.application)
+        thing = ClusterResource(attempt.node_id, client_id=entry.client_id, application=entry.application)
         tracer.add(ChainStep(failed_ms, text.format(client=self._client, error=entry.error), thing=thing, request=self._request(attempt)))
 
     def _delaying_events(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:

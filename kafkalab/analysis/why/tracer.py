@@ -7,7 +7,7 @@ from math import inf
 from typing import Final
 
 from kafkalab.analysis.telemetry.ledger import RecordsLost
-from kafkalab.analysis.why.chain import Chain, ChainStep, Thing
+from kafkalab.analysis.why.chain import Chain, ChainStep, ClusterResource
 from kafkalab.analysis.why.faults import CLIENTS, absences, link_faults, obstacles
 from kafkalab.analysis.why.history import EventHistory
 from kafkalab.analysis.why.zookeeper import succession
@@ -332,14 +332,14 @@ class Tracer:
         if before.node_id != first.node_id:
             text = self.say.tr("{new} has replaced {old} as the coordinator of {group}")
             headline = text.format(new=self.say.node(first.node_id), old=self.say.node(before.node_id), group=first.group_id)
-            self.add(ChainStep(first.at_ms, headline, thing=Thing(first.node_id)))
+            self.add(ChainStep(first.at_ms, headline, thing=ClusterResource(first.node_id)))
 
     def _members_removed(self, event: RebalanceStepped) -> None:
         say, history = self.say, self.history
         for gone in (step for step in event.members if step.phase == "gone"):
             named = history.latest(RebalanceStepped, event.at_ms, lambda step, key=gone.member_id: _name_in(step, key))  # type: ignore[misc]
             name = gone.member_id if named is None else _name_in(named, gone.member_id)
-            thing = Thing(group_id=event.group_id)
+            thing = ClusterResource(group_id=event.group_id)
             if gone.silent_ms:
                 since_ms = event.at_ms - gone.silent_ms
                 hits = [hit for hit in history.find(RuleHit, since_ms, event.at_ms) if _affects_member(hit, gone, name)]
@@ -383,13 +383,13 @@ def _needs_details(event: ev.Event) -> bool:
     return is_unclean or isinstance(event, ev.NodeKilled | ev.NodeCrashed | ev.SegmentsDeleted | ev.SettingsChanged)
 
 
-def _subject_of(event: ev.Event) -> Thing:
+def _subject_of(event: ev.Event) -> ClusterResource:
     match event:
         case ev.LinkCut() | ev.LinkImpaired() | ev.LinkHealed():
-            return Thing(event.target if event.source == CLIENTS else event.source)
+            return ClusterResource(event.target if event.source == CLIENTS else event.source)
         case ev.SettingsChanged():
-            return Thing(topic=event.name if event.kind == "topic" else "")
+            return ClusterResource(topic=event.name if event.kind == "topic" else "")
         case ev.LogTruncated():
-            return Thing(event.node_id, event.topic, event.partition, offsets=range(event.to_offset, event.from_offset))
+            return ClusterResource(event.node_id, event.topic, event.partition, offsets=range(event.to_offset, event.from_offset))
     node_id = getattr(event, "broker_id", event.node_id)
-    return Thing(node_id, getattr(event, "topic", ""), getattr(event, "partition", -1), getattr(event, "group_id", ""))
+    return ClusterResource(node_id, getattr(event, "topic", ""), getattr(event, "partition", -1), getattr(event, "group_id", ""))

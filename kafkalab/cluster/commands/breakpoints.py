@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from kafkalab.cluster.arguments import check_types
-from kafkalab.cluster.command import Spoken, command
+from kafkalab.cluster.command import ArgumentTexts, command
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from kafkalab.cluster.watchers.breakpoints import BreakpointWatch
 
 
-def _describe_waiting(spoken: Spoken) -> str:
+def _describe_waiting(spoken: ArgumentTexts) -> str:
     return translatable("Wait at breakpoints") if spoken["on"] else translatable("Stop waiting at breakpoints")
 
 

@@ -19,6 +19,7 @@ from kafkalab.cluster.command import (
     BY_YOU,
     FAULTS,
     STOP_TIMEOUT_S,
+    ArgumentTexts,
     Brokers,
     Call,
     Command,
@@ -26,7 +27,6 @@ from kafkalab.cluster.command import (
     NodeId,
     Party,
     Settings,
-    Spoken,
     command,
     commands_of,
 )
@@ -66,17 +66,17 @@ REMOVAL_TIMEOUT_S: Final = 600.0
 POWER_LOSS: Final = translatable("a power loss")
 
 
-def _describe_isolate(call: Spoken) -> str:
+def _describe_isolate(call: ArgumentTexts) -> str:
     return translatable("Isolate {party} from {other_party}").format(
         party=call["a"], other_party=call["b"] or translatable("all other nodes")
     )
 
 
-def _describe_cut(call: Spoken) -> str:
+def _describe_cut(call: ArgumentTexts) -> str:
     return translatable("Cut the link from {party} to {other_party}").format(party=call["a"], other_party=call["b"])
 
 
-def _describe_heal(call: Spoken) -> str:
+def _describe_heal(call: ArgumentTexts) -> str:
     if call["a"] is None:
         return translatable("Heal all links")
     if call["b"] is None:
@@ -84,14 +84,14 @@ def _describe_heal(call: Spoken) -> str:
     return translatable("Heal the link between {party} and {other_party}").format(party=call["a"], other_party=call["b"])
 
 
-def _describe_jump_clock(call: Spoken) -> str:
+def _describe_jump_clock(call: ArgumentTexts) -> str:
     seconds = call["seconds"]
     forward = translatable("Set the clock on {node_id} forward by {seconds:g} s")
     text = forward if seconds >= 0 else translatable("Set the clock on {node_id} back by {seconds:g} s")
     return text.format(node_id=call["node_id"], seconds=abs(seconds))
 
 
-def _describe_set_rack(call: Spoken) -> str:
+def _describe_set_rack(call: ArgumentTexts) -> str:
     return (
         translatable("Remove {node_id} from its rack").format(node_id=call["node_id"])
         if call["rack"] is None
@@ -99,17 +99,17 @@ def _describe_set_rack(call: Spoken) -> str:
     )
 
 
-def _describe_fill_disk(call: Spoken) -> str:
+def _describe_fill_disk(call: ArgumentTexts) -> str:
     whole, single = translatable("Fill the disk on {node_id}"), translatable("Fill log directory {number} on {node_id}")
     return (whole if call["directory"] is None else single).format(node_id=call["node_id"], number=call["directory"])
 
 
-def _describe_break_disk(call: Spoken) -> str:
+def _describe_break_disk(call: ArgumentTexts) -> str:
     whole, single = translatable("Inject a disk fault on {node_id}"), translatable("Inject a fault in log directory {number} on {node_id}")
     return (whole if call["directory"] is None else single).format(node_id=call["node_id"], number=call["directory"])
 
 
-def _describe_elect(call: Spoken) -> str:
+def _describe_elect(call: ArgumentTexts) -> str:
     topic, partition, unclean = call["topic"], call["partition"], call["unclean"]
     if topic is None:
         text = translatable("Run unclean leader elections") if unclean else translatable("Elect preferred leaders")
@@ -124,7 +124,7 @@ def _describe_elect(call: Spoken) -> str:
     return text.format(topic=topic, partition=f"{topic}-{partition}")
 
 
-def _describe_reassign(call: Spoken) -> str:
+def _describe_reassign(call: ArgumentTexts) -> str:
     name = f"{call['topic']}-{call['partition']}"
     if call["replicas"] is None:
         return translatable("Cancel the reassignment of {partition}").format(partition=name)

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from kafkalab.cluster.arguments import check_types
-from kafkalab.cluster.command import Spoken, command
+from kafkalab.cluster.command import ArgumentTexts, command
 from kafkalab.cluster.commands.wire import GROUP
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from kafkalab.cluster.watchers.exited_members import ExitedMembers
 
 
-def _describe_auto_removal(spoken: Spoken) -> str:
+def _describe_auto_removal(spoken: ArgumentTexts) -> str:
     return translatable("Remove exited members automatically") if spoken["on"] else translatable("Stop removing exited members")
 
 

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.cluster.command import NodeId, Spoken, command
+from kafkalab.cluster.command import ArgumentTexts, NodeId, command
 from kafkalab.cluster.commands.wire import TOPIC
 from kafkalab.common.texts import translatable
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 CLEANING_TIMEOUT_S: Final = 120.0
 
 
-def _logs(call: Spoken) -> str:
+def _logs(call: ArgumentTexts) -> str:
     name = call["topic"] if call["partition"] is None else f"{call['topic']}-{call['partition']}"
     return name if call["node"] is None else translatable("{name} on {node}").format(name=name, node=call["node"])
 

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Annotated, Final
 
-from kafkalab.cluster.command import Spoken, command
+from kafkalab.cluster.command import ArgumentTexts, command
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.texts import translatable
 
@@ -14,7 +14,7 @@ MigrationGoal = Annotated[str, ("controllers", "dual_write", "brokers", "end")]
 STEP_TIMEOUT_S: Final = 120.0
 
 
-def _describe_migrate(call: Spoken) -> str:
+def _describe_migrate(call: ArgumentTexts) -> str:
     if call["one_step"]:
         return translatable("Run the next migration step")
     if call["until"] == "end":

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Annotated, Any
 
 from kafkalab.cluster.arguments import check_types
-from kafkalab.cluster.command import FAULTS, NodeId, Settings, Spoken, command
+from kafkalab.cluster.command import FAULTS, ArgumentTexts, NodeId, Settings, command
 from kafkalab.cluster.errors import HostError, RuleRejected
 from kafkalab.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, check_timeout, held_in, refusing
 from kafkalab.cluster.preset_faults import CLASSICS, classic_named, classic_rule
@@ -28,14 +28,14 @@ def _rule_of(arguments: Mapping[str, Any]) -> Rule:
     return Rule(**{name: value for name, value in arguments.items() if name not in ("self", "replaces")})
 
 
-def _describe_add_rule(call: Spoken) -> str:
+def _describe_add_rule(call: ArgumentTexts) -> str:
     try:
         return rule_words(checked(_rule_of(call.values)))
     except InvalidRule:
         return translatable("Add a rule")
 
 
-def _describe_break_client(call: Spoken) -> str:
+def _describe_break_client(call: ArgumentTexts) -> str:
     try:
         fault = classic_named(call["fault"]).title
     except InvalidRule:
@@ -45,7 +45,7 @@ def _describe_break_client(call: Spoken) -> str:
     return (any_client if target is None else named_client).format(client=target, fault=fault)
 
 
-def _describe_switch_rule(call: Spoken) -> str:
+def _describe_switch_rule(call: ArgumentTexts) -> str:
     return (translatable("Enable rule {rule}") if call["on"] else translatable("Disable rule {rule}")).format(rule=call["rule_id"])
 
 

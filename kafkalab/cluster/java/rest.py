@@ -36,7 +36,7 @@ class WorkerAbsent(WorkerError):
     """The connection to the worker could not be established, so the request can safely be retried on another worker."""
 
 
-class WorkerRefusal(WorkerError):
+class WorkerRejected(WorkerError):
     """A worker rejected a request. The exception carries the worker's error message and the HTTP status."""
 
     def __init__(self, message: str, status: int = 0) -> None:
@@ -118,12 +118,12 @@ class WorkerRest:
         :param creates: the name of the connector being created, if any. In that case, status 409 can mean either that a rebalance is in
             progress or that the name is already taken.
         """
-        refusals: list[WorkerRefusal] = []
+        refusals: list[WorkerRejected] = []
 
         def attempt() -> bool:
             try:
                 self._exchange(method, path, body)
-            except WorkerRefusal as refusal:
+            except WorkerRejected as refusal:
                 is_taken = refusal.status == HTTPStatus.CONFLICT and creates is not None and self._exists(creates)
                 if is_taken or not refusal.is_temporary:
                     raise
@@ -138,7 +138,7 @@ class WorkerRest:
     def _exists(self, name: str) -> bool:
         try:
             self._exchange("GET", connector_path(name.strip()), None)
-        except WorkerRefusal:
+        except WorkerRejected:
             return False
         return True
 
@@ -191,13 +191,13 @@ class WorkerRest:
                 raise WorkerError(translatable("The response from {url} is too large.").format(url=self.url))
         return bytes(content)
 
-    def _refusal(self, status: int, content: bytes) -> WorkerRefusal:
+    def _refusal(self, status: int, content: bytes) -> WorkerRejected:
         if status in (401, 403):
-            return WorkerRefusal(
+            return WorkerRejected(
                 translatable("{url} requires authentication, which KafkaLab does not support for Connect workers.").format(url=self.url),
                 status,
             )
         try:
-            return WorkerRefusal(str(json.loads(content)["message"])[:2_000], status)
+            return WorkerRejected(str(json.loads(content)["message"])[:2_000], status)
         except ValueError, KeyError, TypeError, RecursionError:
-            return WorkerRefusal(translatable("{url} returned HTTP status {status}.").format(url=self.url, status=status), status)
+            return WorkerRejected(translatable("{url} returned HTTP status {status}.").format(url=self.url, status=status), status)

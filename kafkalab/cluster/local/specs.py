@@ -47,7 +47,7 @@ def node_spec(options: ClusterOptions, data_dir: Path, cluster: ClusterPlan, nod
         ensemble=cluster.ensemble if is_server else {},
         is_temporary=options.data_dir is None,
         repeats_assignments=options.fast,
-        entrances={node.node_id: node.entrances for node in cluster.nodes if node.entrances},
+        relay_endpoints={node.node_id: node.relay_endpoints for node in cluster.nodes if node.relay_endpoints},
         services=frozenset() if options.relay is None else options.relay.services,
     )
 

@@ -488,7 +488,7 @@ class NodeSupervisor:
 
     def _hold_ports(self, node: SupervisedNode) -> None:
         self._release_ports(node)
-        node.held_ports = hold_ports((*node.plan.listeners, *node.plan.entrances))
+        node.held_ports = hold_ports((*node.plan.listeners, *node.plan.relay_endpoints))
 
     @staticmethod
     def _release_ports(node: SupervisedNode) -> None:

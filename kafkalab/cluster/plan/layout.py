@@ -32,7 +32,7 @@ from kafkalab.common.endpoints import (
     ZOOKEEPER_PEER_LISTENER,
     Address,
     Endpoint,
-    Entrance,
+    RelayEndpoint,
     address_text,
 )
 from kafkalab.common.texts import translatable
@@ -94,7 +94,7 @@ class NodePlan:
     """The broker's rack, if any."""
     mode: MetadataMode = MetadataMode.KRAFT
     """The node's metadata mode. Together, the modes of all nodes make up the migration state."""
-    entrances: tuple[Entrance, ...] = ()
+    relay_endpoints: tuple[RelayEndpoint, ...] = ()
     """The extra ports for the node's relay. They are not stored in ``cluster.json``."""
 
     @property
@@ -431,7 +431,7 @@ def plan(
         if racks and node_id in places:
             node = replace(node, rack=racks[place % len(racks)] or None)
         if relay is not None:
-            node = replace(node, entrances=relay.entrances.get(node_id, ()))
+            node = replace(node, relay_endpoints=relay.relay_endpoints.get(node_id, ()))
         nodes.append(node)
     # Brokers that are not being started this time remain in cluster.json, and keep their ports and directories.
     cluster_id = known.cluster_id if known is not None else cluster_id or uuid_to_text(random_uuid(rng))

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.cluster.errors import HostError
 from kafkalab.common.bind_addresses import bind_addresses, family_of
-from kafkalab.common.endpoints import Endpoint, Entrance
+from kafkalab.common.endpoints import Endpoint, RelayEndpoint
 from kafkalab.common.texts import translatable
 
 PORT_MAX: Final = 65_535
@@ -52,7 +52,7 @@ def hold_port(address: str, port: int) -> socket.socket | None:
     return held
 
 
-def hold_ports(endpoints: Iterable[Endpoint | Entrance]) -> list[socket.socket]:
+def hold_ports(endpoints: Iterable[Endpoint | RelayEndpoint]) -> list[socket.socket]:
     """Reserve all ports of a stopped node, skipping ports in use by another process."""
     if not REFUSES_AT_HELD_PORTS:
         return []

@@ -19,7 +19,7 @@ def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyTy
     for node in cluster.brokers:
         for listener in node.broker_listeners:
             by_name.setdefault(listener.name, []).append(listener)
-    entrances = [each for node in cluster.brokers for each in node.entrances if not is_loopback(each.advertised[0])]
+    relay_endpoints = [each for node in cluster.brokers for each in node.relay_endpoints if not is_loopback(each.advertised[0])]
     return tuple(
         ListenerReach(
             name=name,
@@ -28,7 +28,7 @@ def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyTy
             is_wide=_is_exposed(listeners[0].host),
             serves_this_machine=listeners[0].serves_this_machine,
             protocol=protocols.get(name, PLAINTEXT),
-            relayed_servers=",".join(address_text(*each.advertised) for each in entrances if each.listener == name),
+            relayed_servers=",".join(address_text(*each.advertised) for each in relay_endpoints if each.listener == name),
         )
         for name, listeners in by_name.items()
         if name != OWN_TLS_LISTENER

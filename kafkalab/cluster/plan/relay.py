@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from kafkalab.common.endpoints import Entrance
+from kafkalab.common.endpoints import RelayEndpoint
 
 
 @dataclass(frozen=True, slots=True)
@@ -12,8 +12,8 @@ class RelaySetup:
 
     host: str
     """The IP address that all these ports are bound to."""
-    entrances: Mapping[int, tuple[Entrance, ...]] = field(default_factory=dict)
-    """The entrances of the nodes' listeners, keyed by node id."""
+    relay_endpoints: Mapping[int, tuple[RelayEndpoint, ...]] = field(default_factory=dict)
+    """The relay endpoints of the nodes' listeners, keyed by node id."""
     registry_ports: tuple[int, ...] = ()
     registry_names: frozenset[str] = frozenset()
     """The host names that containers use for the schema registry."""
@@ -22,4 +22,7 @@ class RelaySetup:
 
     @property
     def ports(self) -> list[int]:
-        return [*self.registry_ports, *(entrance.port for entrances in self.entrances.values() for entrance in entrances)]
+        return [
+            *self.registry_ports,
+            *(relay_endpoint.port for relay_endpoints in self.relay_endpoints.values() for relay_endpoint in relay_endpoints),
+        ]

@@ -10,7 +10,7 @@ from kafkalab.engine.log.partition.validator import InvalidRecords, NotOneBatch
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.replica.delayed_produce import DelayedProduce, ProduceResult
 from kafkalab.engine.replica.hosted import DISK_ERRORS, HostedReplicas, PartitionKey
-from kafkalab.engine.replica.refusals import RefusalLog
+from kafkalab.engine.replica.refusals import DenialLog
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
@@ -42,7 +42,7 @@ class ReplicaAppender:
         self._hosted = hosted
         self._partitions = hosted.partitions
         self._append_gate = append_gate
-        self._refusals = RefusalLog(node_id, clock)
+        self._refusals = DenialLog(node_id, clock)
         self.produced_bytes = 0
         """The total size of the records appended by clients, in bytes."""
         self.on_marker: Callable[[HostedPartition, int], None] = lambda partition, offset: None

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
     from kafkalab.engine.log.manager.manager import LogManager
     from kafkalab.engine.log.partition.log import Log
-    from kafkalab.engine.replica.record_counts import Remains
+    from kafkalab.engine.replica.record_counts import CompactionGaps
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 
@@ -58,7 +58,7 @@ class ReplicaOutlines:
         if log.latest_epoch != (told.epochs[-1].epoch if told.epochs else -1) or truncation is not told.truncation:
             self._tell(tp, told._replace(epochs=_epochs(log), truncation=truncation))
 
-    def tell(self, log: Log, remains: Remains) -> None:
+    def tell(self, log: Log, remains: CompactionGaps) -> None:
         """Report a log's leader epochs, transactions and compaction state to telemetry."""
         # Ignore disk errors here. The next fetch or compaction will hit the same error and report it.
         with suppress(OSError, ApiError):

@@ -29,7 +29,7 @@ _RECORDS_PER_HEADER: Final = 4
 """Reading this many records costs about as much as reading one batch header."""
 
 
-class Remains(NamedTuple):
+class CompactionGaps(NamedTuple):
     """The offset gaps and delete horizon of a compacted log. See :class:`~kafkalab.engine.telemetry.outlines.OutlineLevel`."""
 
     holes: tuple[tuple[int, int], ...] = ()
@@ -97,11 +97,11 @@ class RecordCounts:
             start = max(start, end)
         return empty if len(empty) == len(counts) else None
 
-    def remains(self, tp: TopicPartition) -> Remains:
+    def remains(self, tp: TopicPartition) -> CompactionGaps:
         """Return the offset gaps and the delete horizon that :meth:`empty_offsets` has found so far."""
         counts = self._counts.get(tp)
         if not counts:
-            return Remains()
+            return CompactionGaps()
         holes: list[tuple[int, int]] = []
         holes_from = 0
         for (_, size, _), count in reversed(counts.items()):
@@ -112,7 +112,7 @@ class RecordCounts:
                 if first < end:
                     holes.append((first, holes.pop()[1] if holes and holes[-1][0] == end else end))
         horizons = [count.delete_horizon_ms for count in counts.values() if count.delete_horizon_ms >= 0]
-        return Remains(tuple(reversed(holes)), holes_from, min(horizons, default=-1))
+        return CompactionGaps(tuple(reversed(holes)), holes_from, min(horizons, default=-1))
 
     def forget(self, tp: TopicPartition) -> None:
         """Drop a partition's cached counts when telemetry is no longer reported for it."""

@@ -27,7 +27,7 @@ CONTENT_ERRORS: Final = frozenset(
 log = logging.getLogger(__name__)
 
 
-class RefusalLog:
+class DenialLog:
     """Logs the batches that a broker rejects, with rate limiting."""
 
     def __init__(self, node_id: int, clock: Clock) -> None:

@@ -156,7 +156,7 @@ class ServerConnection(asyncio.Protocol):
         self.last_active_ms = 0.0
         self.info: ConnectionInfo
         self.origin: Origin | None = None
-        """What the relay says about the client, or None if the connection did not come through an entrance."""
+        """What the relay says about the client, or None if the connection did not come through a relay endpoint."""
         self.client_id = ""
         self.tap: Tap | None = None
         """The object that records this connection's requests for request capture, or None if they are not being captured."""

@@ -185,7 +185,7 @@ class Listener:
         return self._new_protocol(self, connection_id)
 
     def accept_relayed(self, origin: Origin) -> asyncio.Protocol:
-        """Create the protocol for a connection that came through the listener's entrance."""
+        """Create the protocol for a connection that came through the listener's relay endpoint."""
         self._origins[self._next_id] = origin
         return self._accept()
 

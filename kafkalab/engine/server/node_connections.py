@@ -19,7 +19,6 @@ from kafkalab.engine.server.applications.sockets import ClientSocket
 from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas
-from kafkalab.engine.server.entrance import EntrancePort
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
 from kafkalab.engine.server.ledger_reporter import LedgerReporter
 from kafkalab.engine.server.listener import Listener
@@ -27,6 +26,7 @@ from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_network import AddressOf, NodeNetwork
 from kafkalab.engine.server.node_spec import NodeSpec
+from kafkalab.engine.server.relay_port import RelayPort
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.secured.node_security import NodeSecurity
@@ -82,7 +82,7 @@ class NodeConnections:
         spec, clock = context.spec, context.machine.clock
         self._context = context
         self._listeners: dict[Endpoint, Listener] = {}
-        self._entrances: list[EntrancePort] = []
+        self._relay_endpoints: list[RelayPort] = []
         self._networks: list[NodeNetwork] = []
         self._channels: list[ControllerChannel] = []
         self._adopted: list[tuple[Callable[[], Iterable[Subject]], Callable[[], None]]] = []
@@ -203,10 +203,10 @@ class NodeConnections:
             on_connected=self._opened,
             new_protocol=ServerConnection if security is None else security.accept,
         )
-        if (entrance := context.spec.entrance_of(endpoint.name)) is not None:
+        if (relay_endpoint := context.spec.relay_endpoint_of(endpoint.name)) is not None:
             machine = context.machine
-            self._entrances.append(
-                EntrancePort(entrance, context.loop, machine.clock, listener.accept_relayed, machine.has_room_for_connection)
+            self._relay_endpoints.append(
+                RelayPort(relay_endpoint, context.loop, machine.clock, listener.accept_relayed, machine.has_room_for_connection)
             )
 
     async def bind(self) -> None:
@@ -216,23 +216,23 @@ class NodeConnections:
         """
         for endpoint, listener in self._listeners.items():
             await listener.bind(bind_addresses(endpoint.host), endpoint.port, serve=endpoint.name == CONTROLLER_LISTENER)
-        for port in self._entrances:
-            await port.bind(serve=port.entrance.listener == CONTROLLER_LISTENER)
+        for port in self._relay_endpoints:
+            await port.bind(serve=port.relay_endpoint.listener == CONTROLLER_LISTENER)
 
     def serve_clients(self) -> None:
         """Accept connections from clients and other brokers."""
         for listener in self._listeners.values():
             if listener.name != CONTROLLER_LISTENER:
                 listener.serve()
-        for port in self._entrances:
-            if port.entrance.listener != CONTROLLER_LISTENER:
+        for port in self._relay_endpoints:
+            if port.relay_endpoint.listener != CONTROLLER_LISTENER:
                 port.serve()
         if (finder := self._context.machine.process_finder) is not None:
             finder.preload()
 
     def stop_accepting(self) -> None:
         """Stop accepting connections. Existing connections stay open."""
-        for port in self._entrances:
+        for port in self._relay_endpoints:
             port.close()
         for listener in self._listeners.values():
             listener.stop_accepting()

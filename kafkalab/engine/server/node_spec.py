@@ -11,7 +11,7 @@ from kafkalab.common.endpoints import (
     ZOOKEEPER_PEER_LISTENER,
     Address,
     Endpoint,
-    Entrance,
+    RelayEndpoint,
 )
 from kafkalab.engine.broker.step_gates import Gate
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
@@ -107,19 +107,24 @@ class NodeSpec:
     librdkafka abandons a heartbeat after one interval, and never asks for an assignment that it has lost that way. With fast mode's short
     interval, one slow response would stop a rebalance.
     """
-    entrances: Mapping[int, tuple[Entrance, ...]] = field(default_factory=dict)
-    """The entrances of all nodes, keyed by node id."""
+    relay_endpoints: Mapping[int, tuple[RelayEndpoint, ...]] = field(default_factory=dict)
+    """The relay endpoints of all nodes, keyed by node id."""
     services: frozenset[str] = frozenset()
     """The services of the Compose project. A local program with such a name counts as that service."""
 
-    def entrance_of(self, listener: str) -> Entrance | None:
-        """Return the entrance of one of this node's listeners."""
-        return next((entrance for entrance in self.entrances.get(self.node_id, ()) if entrance.listener == listener), None)
+    def relay_endpoint_of(self, listener: str) -> RelayEndpoint | None:
+        """Return the relay endpoint of one of this node's listeners."""
+        return next(
+            (relay_endpoint for relay_endpoint in self.relay_endpoints.get(self.node_id, ()) if relay_endpoint.listener == listener), None
+        )
 
     def relayed_addresses(self, listener: str) -> dict[int, Address]:
         """Return the addresses at which containers reach a listener, keyed by node id."""
         return {
-            node_id: each.advertised for node_id, entrances in self.entrances.items() for each in entrances if each.listener == listener
+            node_id: each.advertised
+            for node_id, relay_endpoints in self.relay_endpoints.items()
+            for each in relay_endpoints
+            if each.listener == listener
         }
 
     @property

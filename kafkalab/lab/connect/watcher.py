@@ -14,7 +14,7 @@ from kafkalab.analysis.connect_records import Store
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import Cancelled, ClientError
 from kafkalab.client.login import Login
-from kafkalab.cluster.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
+from kafkalab.cluster.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRejected, parse_url
 from kafkalab.common.texts import translatable
 from kafkalab.lab.connect.connectors import Connector
 from kafkalab.lab.connect.internal_topics import TopicFinder, TopicTail
@@ -192,7 +192,7 @@ class ConnectWatcher:
 def _passwords_of(plugin: str, api: WorkerApi) -> set[str]:
     try:
         return {definition.name for definition in api.definitions(plugin) if definition.type == "PASSWORD"}
-    except WorkerRefusal:
+    except WorkerRejected:
         # The plug-in is not installed, or the worker is older than Kafka 3.2.
         return set()
 
@@ -205,7 +205,7 @@ def _list_connectors(api: WorkerApi, in_focus: str) -> list[Connector]:
     connectors = api.connectors()
     for place, connector in enumerate(connectors):
         if connector.name == in_focus:
-            with suppress(WorkerRefusal):
+            with suppress(WorkerRejected):
                 connectors[place] = connector = replace(connector, topics=api.topics(connector.name))
                 connectors[place] = replace(connector, offsets=() if connector.is_sink else api.offsets(connector.name))
     return connectors

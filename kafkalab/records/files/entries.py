@@ -10,7 +10,7 @@ from kafkalab.common.text_files import encoding_of
 from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, read_json_at
 from kafkalab.records.files import tables
-from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, at_line
+from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, RowLayout, at_line
 from kafkalab.records.formats import FormatError
 
 DOCUMENT_BYTES_MAX: Final = 64_000_000
@@ -122,8 +122,8 @@ class EntryReader:
                     yield line
         except UnicodeError:
             message = translatable("{name} is not valid {encoding} text. Choose the encoding that it was saved in.")
-            raise FileRefusal(
-                Matter.ENCODING, message.format(name=name, encoding=self._file.encoding.upper().removesuffix("-SIG"))
+            raise FileRejected(
+                ProblemKind.ENCODING, message.format(name=name, encoding=self._file.encoding.upper().removesuffix("-SIG"))
             ) from None
 
     def _json_documents(self, lines: Iterator[str]) -> Iterator[Entry]:

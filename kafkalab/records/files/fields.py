@@ -11,7 +11,7 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import header_name
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.files.exporting import COLUMNS
-from kafkalab.records.files.options import FileRefusal, Matter
+from kafkalab.records.files.options import FileRejected, ProblemKind
 from kafkalab.records.files.spreadsheets import QUOTED
 from kafkalab.records.formats import Format, FormatError
 from kafkalab.records.formats.plain import HEX, TEXT, repeated_name_error
@@ -148,7 +148,7 @@ def partition_in(fields: Mapping[str, Any]) -> int | None:
         return None
     whole = _WHOLE.fullmatch(text)
     if whole is None or not 0 <= int(whole[1]) < 2**31:
-        raise FileRefusal(Matter.PARTITIONS, translatable("“{text}” is not a partition number.").format(text=brief(text, 40)))
+        raise FileRejected(ProblemKind.PARTITIONS, translatable("“{text}” is not a partition number.").format(text=brief(text, 40)))
     return int(whole[1])
 
 
@@ -178,7 +178,7 @@ def timestamp_in(fields: Mapping[str, Any]) -> int | None:
     message = translatable(
         "“{text}” is not a timestamp. Use epoch milliseconds or a time such as 2026-03-01T13:50:07Z, or import without timestamps."
     )
-    raise FileRefusal(Matter.TIMESTAMPS, message.format(text=brief(text, 40)))
+    raise FileRejected(ProblemKind.TIMESTAMPS, message.format(text=brief(text, 40)))
 
 
 def lacks_zone(timestamp: Any) -> bool:

@@ -26,7 +26,7 @@ from kafkalab.records.files.fields import (
 )
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, Survey, at_line
+from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, RowLayout, Survey, at_line
 from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, restore
 from kafkalab.records.formats import Decoded, Format, FormatError, FormatKind, open_format
 from kafkalab.records.formats.plain import TEXT
@@ -43,23 +43,23 @@ _TEXT_COLUMNS_TRIED_MAX: Final = 30
 _RAW_BYTE: Final = re.compile("[\udc80-\udcff]")
 _TOTAL: Final = re.compile(r"\s*(grand total|totals?|sum|summe|gesamt|합계|총계|合計|合计):?\s*", re.IGNORECASE)
 _DOUBTS_OF_LINES: Final = {
-    Matter.ROUNDED_NUMBERS: translatable(
+    ProblemKind.ROUNDED_NUMBERS: translatable(
         "Some cells appear to have been reformatted by a spreadsheet (for example, 1.77234E+12). Lines: {lines}."
     ),
-    Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are read as local time. Lines: {lines}."),
-    Matter.OLD_TIMESTAMPS: translatable(
+    ProblemKind.LOCAL_TIMES: translatable("Timestamps without a time zone are read as local time. Lines: {lines}."),
+    ProblemKind.OLD_TIMESTAMPS: translatable(
         "The topic's retention.ms cannot be read. With Kafka's default, the brokers would soon delete the records that are older than 7 "
         "days. Lines: {lines}."
     ),
-    Matter.UNCOMMITTED: translatable(
+    ProblemKind.UNCOMMITTED: translatable(
         "Some records were in an open or aborted transaction when they were exported. Once imported, every consumer receives them. "
         "Lines: {lines}."
     ),
-    Matter.EMPTY_VALUES: translatable(
+    ProblemKind.EMPTY_VALUES: translatable(
         "Empty values will not be imported as tombstones (lines: {lines}). To mark a row as a tombstone, add a value_encoding column "
         "and set it to null."
     ),
-    Matter.REWRITTEN_JSON: translatable(
+    ProblemKind.REWRITTEN_JSON: translatable(
         "The tool that exported this file reformatted whitespace or numbers in the JSON (lines: {lines}). For an exact copy, export "
         "the raw data."
     ),
@@ -103,7 +103,7 @@ class RecordFile:
         self._column_names: list[str] = []
         self._is_sorted_first = False
         self._cells = CellTypes(options.text_columns, "")
-        self._lines: defaultdict[Matter | str, list[int]] = defaultdict(list)
+        self._lines: defaultdict[ProblemKind | str, list[int]] = defaultdict(list)
         """The line numbers where each import warning or note occurred. Only the first few are kept."""
         self._topics: set[str] = set()
         self._stamp: tuple[int, int] | None = None
@@ -125,10 +125,10 @@ class RecordFile:
                 try:
                     if limits.check(record):
                         self._mark(_COMPRESSED, last.line)
-                except FileRefusal as error:
+                except FileRejected as error:
                     raise at_line(last.line, error) from None
                 if limits.may_expire(record):
-                    self._mark(Matter.OLD_TIMESTAMPS, last.line)
+                    self._mark(ProblemKind.OLD_TIMESTAMPS, last.line)
                 if fit is not None:
                     fit.take(record)
                 survey.count += 1
@@ -198,8 +198,8 @@ class RecordFile:
         if survey.layout is not RowLayout.RECORDS:
             survey.origin, self._is_sorted_first = "", False
         if self.options.key_field and survey.layout is not RowLayout.VALUES:
-            raise FileRefusal(
-                Matter.LAYOUT,
+            raise FileRejected(
+                ProblemKind.LAYOUT,
                 translatable("A key field can only be used when entire JSON objects or table rows are imported as record values."),
             )
         self._is_decided = True
@@ -250,23 +250,23 @@ class RecordFile:
             if "value" not in fields:
                 self._mark(_LEFT_OUT_VALUE, entry.line)
             if restore(origin, written, fields, self._encoded):
-                self._mark(Matter.REWRITTEN_JSON, entry.line)
+                self._mark(ProblemKind.REWRITTEN_JSON, entry.line)
         if "value" not in fields:
-            raise FileRefusal(
-                Matter.LAYOUT,
+            raise FileRejected(
+                ProblemKind.LAYOUT,
                 translatable(
                     "The record has no “value” field. Add the field, or import entire JSON objects or table rows as record values."
                 ),
             )
         if "offset" in written and written.get("transaction") in ("undecided", "aborted"):
-            self._mark(Matter.UNCOMMITTED, entry.line)
+            self._mark(ProblemKind.UNCOMMITTED, entry.line)
         if self.survey.is_table:
             self._read_cells(fields, entry.line)
         if isinstance(topic := fields.get("topic"), str) and len(self._topics) <= _LISTED_MAX:
             self._topics.add(topic)
         timestamp_ms = timestamp_in(fields) if self.options.keep_timestamps else None
         if timestamp_ms is not None and lacks_zone(fields["timestamp"]):
-            self._mark(Matter.LOCAL_TIMES, entry.line)
+            self._mark(ProblemKind.LOCAL_TIMES, entry.line)
         return NewRecord(
             content_of(fields.get("key"), fields.get("key_encoding"), self.formats["key"]),
             content_of(fields["value"], fields.get("value_encoding"), self.formats["value"]),
@@ -281,7 +281,7 @@ class RecordFile:
         if "value_encoding" in fields:
             fields |= {name: formulas.unescape(fields[name]) for name in ("key", "value", "headers") if name in fields}
         elif not fields["value"]:
-            self._mark(Matter.EMPTY_VALUES, line)
+            self._mark(ProblemKind.EMPTY_VALUES, line)
         if not fields.get("key") and not fields.get("key_encoding"):
             fields["key"] = None
 
@@ -296,7 +296,7 @@ class RecordFile:
         key = None
         if name := self.options.key_field:
             if not isinstance(written, dict) or name not in written:
-                raise FileRefusal(Matter.KEY, translatable("The key field “{name}” is missing.").format(name=name))
+                raise FileRejected(ProblemKind.KEY, translatable("The key field “{name}” is missing.").format(name=name))
             if not is_table:
                 written = with_sources(written, entry.text, 1)
                 reject_repeated(written, [name])
@@ -309,7 +309,7 @@ class RecordFile:
                     "The row contains numbers or booleans, but the schema expects strings. Import these columns as text: {names}."
                 )
                 names = ", ".join(brief(column, 60) for column in columns)
-                raise FileRefusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
+                raise FileRejected(ProblemKind.MIXED_COLUMNS, text.format(names=names)) from None
             raise
 
     def _string_columns(self, row: dict[str, str]) -> list[str]:
@@ -338,28 +338,30 @@ class RecordFile:
 
     # --- doubts and notes ------------------------------------------------------------------------
 
-    def _mark(self, reason: Matter | str, line: int) -> None:
+    def _mark(self, reason: ProblemKind | str, line: int) -> None:
         if len(lines := self._lines[reason]) <= _LISTED_MAX:
             lines.append(line)
 
     def _flag_converted_cells(self, row: dict[str, str], columns: Iterable[str], line: int) -> None:
         if converted := [column for column in columns if spreadsheets.looks_converted(row.get(column, ""))]:
             self.survey.doubtful_columns.update(converted)
-            self._mark(Matter.ROUNDED_NUMBERS, line)
+            self._mark(ProblemKind.ROUNDED_NUMBERS, line)
 
     def _summarize(self, last: Entry) -> None:
         survey = self.survey
         if survey.ignored_fields:
             text = translatable("These fields are ignored: {names}.").format(names=_format_list(sorted(survey.ignored_fields)))
             if self.options.layout is RowLayout.AUTO:
-                survey.doubts.append((Matter.LAYOUT, text))
+                survey.doubts.append((ProblemKind.LAYOUT, text))
             else:
                 survey.notes.append(text)
         if survey.is_table and survey.layout is RowLayout.VALUES:
             unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
             if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
                 text = translatable("These columns were specified as text columns, but are not in the table: {names}.")
-                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_format_list([brief(name, 30) for name in sorted(unknown)]))))
+                survey.doubts.append(
+                    (ProblemKind.MIXED_COLUMNS, text.format(names=_format_list([brief(name, 30) for name in sorted(unknown)])))
+                )
         for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)
             if index < _LISTED_MAX:
@@ -367,12 +369,12 @@ class RecordFile:
                     "The column “{name}” mixes numbers and text, or uses a localized number format (see “{cell}” on line {line}). "
                     "Write numbers like 1234.5, or import the column as text."
                 )
-                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(name=brief(column, 30), cell=brief(cell, 30), line=line)))
+                survey.doubts.append((ProblemKind.MIXED_COLUMNS, text.format(name=brief(column, 30), cell=brief(cell, 30), line=line)))
         if survey.is_table and survey.count > 1 and _TOTAL.fullmatch(next(filter(None, last.data.values()), "")):
             text = translatable("Line {line} looks like a row of totals, but would be imported as a record.")
-            survey.doubts.append((Matter.TOTAL_ROW, text.format(line=last.line)))
+            survey.doubts.append((ProblemKind.TOTAL_ROW, text.format(line=last.line)))
         for reason, lines in self._lines.items():
-            if isinstance(reason, Matter):
+            if isinstance(reason, ProblemKind):
                 survey.doubts.append((reason, _DOUBTS_OF_LINES[reason].format(lines=_format_list(lines))))
             else:
                 survey.notes.append(reason.format(lines=_format_list(lines)))

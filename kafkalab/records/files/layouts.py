@@ -10,7 +10,7 @@ from kafkalab.records.exact_json import JsonError, read_json
 from kafkalab.records.files import tables
 from kafkalab.records.files.entries import Entry
 from kafkalab.records.files.fields import describes_record, field_name
-from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter, RowLayout, Survey
+from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, RowLayout, Survey
 from kafkalab.records.files.origins import origin_of, refuse_lossy_table
 
 _BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
@@ -28,16 +28,16 @@ def decide_for_table(table: tables.Table, options: ImportOptions, survey: Survey
     if options.layout is RowLayout.AUTO:
         if is_unnamed and len(table.names) == 2:
             survey.layout = RowLayout.RECORDS
-            survey.doubts.append((Matter.LAYOUT, translatable("The two columns are imported as key and value.")))
+            survey.doubts.append((ProblemKind.LAYOUT, translatable("The two columns are imported as key and value.")))
         else:
             survey.layout = RowLayout.RECORDS if describes_record([name for name in table.names if name]) else RowLayout.VALUES
             if survey.layout is RowLayout.VALUES and _resembles_record(tuple(table.names)):
-                survey.doubts.append((Matter.LAYOUT, _RESEMBLES))
+                survey.doubts.append((ProblemKind.LAYOUT, _RESEMBLES))
     if survey.layout is RowLayout.RECORDS:
         refuse_lossy_table(table.names)
         if is_unnamed and table.names:
             if len(table.names) not in _BY_POSITION:
-                raise FileRefusal(Matter.HEADER, translatable("Specify column names, for example key, value, timestamp."))
+                raise FileRejected(ProblemKind.HEADER, translatable("Specify column names, for example key, value, timestamp."))
             table.names = _BY_POSITION[len(table.names)]
 
 
@@ -73,7 +73,7 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
     else:
         doubt = _RESEMBLES if resembling else ""
     if doubt:
-        survey.doubts.append((Matter.LAYOUT, doubt))
+        survey.doubts.append((ProblemKind.LAYOUT, doubt))
 
 
 def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Survey) -> None:
@@ -85,10 +85,10 @@ def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Surve
                     message = translatable(
                         "Line {line} looks like a key-value record in JSON format, but the beginning of the file is not JSON."
                     )
-                    survey.doubts.append((Matter.LAYOUT, message.format(line=line)))
+                    survey.doubts.append((ProblemKind.LAYOUT, message.format(line=line)))
                     return
     if tables.is_likely_table(head):
-        survey.doubts.append((Matter.LAYOUT, translatable("The file may contain tabular data, such as CSV.")))
+        survey.doubts.append((ProblemKind.LAYOUT, translatable("The file may contain tabular data, such as CSV.")))
 
 
 @lru_cache(maxsize=1024)

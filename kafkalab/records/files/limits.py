@@ -11,7 +11,7 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
 from kafkalab.engine.record.compression import CODEC_BY_NAME, Codec
-from kafkalab.records.files.options import FileRefusal, Matter
+from kafkalab.records.files.options import FileRejected, ProblemKind
 from kafkalab.records.formats import FormatError
 from kafkalab.records.record import size_of_headers
 from kafkalab.records.times import format_time
@@ -77,10 +77,11 @@ class Limits:
             text = translatable(
                 "The file refers to partition {partition}, which {topic} does not have. Turn off Keep partitions, or add partitions."
             )
-            raise FileRefusal(Matter.PARTITIONS, text.format(partition=record.partition, topic=self.topic))
+            raise FileRejected(ProblemKind.PARTITIONS, text.format(partition=record.partition, topic=self.topic))
         if record.key is None and self.needs_keys:
-            raise FileRefusal(
-                Matter.KEY, translatable("The record has no key, but the compacted topic {topic} requires keys.").format(topic=self.topic)
+            raise FileRejected(
+                ProblemKind.KEY,
+                translatable("The record has no key, but the compacted topic {topic} requires keys.").format(topic=self.topic),
             )
         # -1 means "no timestamp" in Kafka and is always accepted.
         if (timestamp_ms := record.timestamp_ms) is not None and timestamp_ms != -1:
@@ -90,13 +91,13 @@ class Limits:
                         "The timestamp {time} is outside the range allowed by the topic's {setting}. Change the config, or import "
                         "without timestamps."
                     )
-                    raise FileRefusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
+                    raise FileRejected(ProblemKind.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
             if self.may_expire(record) and not self.is_retention_assumed:
                 text = translatable(
                     "The timestamp {time} is older than the retention of {topic}, so the brokers would soon delete the record. Turn off "
                     "Keep timestamps to give the records new ones, or raise the topic's retention.ms (-1 keeps records forever)."
                 )
-                raise FileRefusal(Matter.TIMESTAMPS, text.format(time=format_time(timestamp_ms), topic=self.topic))
+                raise FileRejected(ProblemKind.TIMESTAMPS, text.format(time=format_time(timestamp_ms), topic=self.topic))
         return self.batch_bytes_max is not None and self._check_size(record, self.batch_bytes_max)
 
     def may_expire(self, record: NewRecord) -> bool:
@@ -118,7 +119,7 @@ class Limits:
                 )
             else:
                 text = translatable("The record is {size} bytes, but the default max.message.bytes is {limit}.")
-            raise FileRefusal(Matter.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
+            raise FileRejected(ProblemKind.SIZE, text.format(size=f"{size:,}", limit=f"{limit:,}"))
         return sizes[Codec.NONE] > limit
 
 

@@ -54,7 +54,7 @@ def names_in(text: str) -> tuple[str, ...]:
     return tuple(name.strip() for name in text.split(",")) if text.strip() else ()
 
 
-class Matter(StrEnum):
+class ProblemKind(StrEnum):
     """The category of an import warning or error. The UI and the CLI each use the category to suggest a fix."""
 
     LAYOUT = "layout"
@@ -76,17 +76,17 @@ class Matter(StrEnum):
     REWRITTEN_JSON = "rewritten-json"
 
 
-class FileRefusal(FormatError):
+class FileRejected(FormatError):
     """An import error that the user may be able to fix by changing the import options."""
 
-    def __init__(self, matter: Matter, message: str) -> None:
+    def __init__(self, kind: ProblemKind, message: str) -> None:
         super().__init__(message)
-        self.matter = matter
+        self.kind = kind
 
 
 def at_line(line: int, reason: object) -> FormatError:
     message = translatable("Line {line}: {reason}").format(line=line, reason=reason)
-    return FileRefusal(reason.matter, message) if isinstance(reason, FileRefusal) else FormatError(message)
+    return FileRejected(reason.kind, message) if isinstance(reason, FileRejected) else FormatError(message)
 
 
 @dataclass(slots=True)
@@ -107,7 +107,7 @@ class Survey:
     """The columns whose type is ambiguous. Such a column mixes numbers with text, was altered by a spreadsheet, or contains
     locale-formatted numbers. Locale-formatted numbers, such as 1,5, are kept as text.
     """
-    doubts: list[tuple[Matter, str]] = field(default_factory=list)
+    doubts: list[tuple[ProblemKind, str]] = field(default_factory=list)
     """Guesses about the file that may be wrong. The UI shows them as warnings, whereas the CLI rejects the file."""
     notes: list[str] = field(default_factory=list)
     """Informational messages that need no decision from the user."""

@@ -12,7 +12,7 @@ from typing import Any, Final, TypeGuard
 
 from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import JsonError, read_json, write_json
-from kafkalab.records.files.options import FileRefusal, Matter
+from kafkalab.records.files.options import FileRejected, ProblemKind
 from kafkalab.records.formats import FormatError
 from kafkalab.records.formats.schema import brief
 
@@ -105,7 +105,7 @@ def _already_decoded_error(origin: Origin, encoding: str) -> FormatError:
     message = translatable(
         "{program} decoded this record from {encoding} during the export. Choose a format to re-encode it, or export the raw bytes instead."
     )
-    return FileRefusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
+    return FileRejected(ProblemKind.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
 
 
 def _unwrap_console(fields: dict[str, Any], encoded: Collection[str]) -> bool:

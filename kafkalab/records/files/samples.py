@@ -16,7 +16,7 @@ from kafkalab.records.files.entries import EntryReader
 from kafkalab.records.files.fields import describes_record, field_name
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import FileRefusal, ImportOptions, RowLayout
+from kafkalab.records.files.options import FileRejected, ImportOptions, RowLayout
 from kafkalab.records.files.origins import origin_of
 from kafkalab.records.formats import FormatError
 from kafkalab.records.writing.producer import NewRecord
@@ -106,7 +106,7 @@ def _imported(path: Path, layout: RowLayout) -> Samples:
     file = RecordFile(ImportOptions(path, layout, keep_partitions=False, keep_timestamps=False))
     try:
         file.check(limits=Limits(batch_bytes_max=None))
-    except FileRefusal as error:
+    except FileRejected as error:
         raise FormatError(joined((error, _CONVERT), " ")) from None
     survey = file.survey
     return Samples(list(file.records()), [" ".join(survey.description()), *(text for _, text in survey.doubts), *survey.notes])

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.common.texts import translatable
 from kafkalab.records.files.fields import describes_record
-from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, at_line
+from kafkalab.records.files.options import NO_HEADER, FileRejected, ImportOptions, ProblemKind, at_line
 from kafkalab.records.formats.schema import brief
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ class Table:
     header: list[str] = field(default_factory=list)
     names: list[str] = field(default_factory=list)
     """The column names. If a header cell is blank, the column's name is an empty string."""
-    doubts: list[tuple[Matter, str]] = field(default_factory=list)
+    doubts: list[tuple[ProblemKind, str]] = field(default_factory=list)
 
 
 class _Row(NamedTuple):
@@ -84,8 +84,8 @@ def find_table(head: Sequence[str], options: ImportOptions) -> Table:
         _find_delimiter(table, head, skipped, prefers_tab=options.path.suffix.lower() == ".tsv")
     sample = _sample(head, table.delimiter, skipped)
     if options.header_row and (not sample or sample[0].line != options.header_row):
-        raise FileRefusal(
-            Matter.HEADER,
+        raise FileRejected(
+            ProblemKind.HEADER,
             translatable("Line {line} cannot be the header because it is empty or too far from the start of the file.").format(
                 line=skipped + 1
             ),
@@ -122,7 +122,7 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
                         "The row has {found} cells, but the table has {expected} columns. Check the delimiter and quoting, and make "
                         "sure that the file is not truncated."
                     )
-                    raise at_line(line, FileRefusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
+                    raise at_line(line, FileRejected(ProblemKind.DELIMITER, message.format(found=len(cells), expected=width)))
                 yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}
             line = table.skipped_lines + reader.line_num + 1
     except csv.Error:
@@ -182,9 +182,9 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
     table.delimiter = best if scores[best][0] else "\t" if prefers_tab else ","
     if scores[best][0] == scores[second][0] > 0 and not (prefers_tab and best == "\t"):
         message = translatable("The delimiter is ambiguous: it could be “{sign}” or “{other}”.")
-        table.doubts.append((Matter.DELIMITER, message.format(sign=best.replace("\t", "\\t"), other=second.replace("\t", "\\t"))))
+        table.doubts.append((ProblemKind.DELIMITER, message.format(sign=best.replace("\t", "\\t"), other=second.replace("\t", "\\t"))))
     elif not scores[best][0] and any(_is_in_each_line(sign, head[skipped:]) for sign in ": ~^\x01\x1f"):
-        table.doubts.append((Matter.DELIMITER, translatable("No delimiter was found, so the table has one column.")))
+        table.doubts.append((ProblemKind.DELIMITER, translatable("No delimiter was found, so the table has one column.")))
 
 
 def _is_in_each_line(sign: str, lines: Sequence[str]) -> bool:
@@ -198,7 +198,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
         # decide.
         if _record_header([first]) or _has_header_signs(first, sample[1:], usual_names_min=1):
             message = translatable("Line {line} looks like a header but is treated as data: “{cells}”.")
-            table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
+            table.doubts.append((ProblemKind.HEADER, message.format(line=first.line, cells=_shown(first))))
         return None
     header = _record_header(sample) or _first_full_row(sample)
     below = [row for row in sample if row.line > header.line and row.cells != header.cells]
@@ -210,11 +210,11 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
         return header
     elif _looks_like_data(header, below):
         message = translatable("Line {line} (“{cells}”) looks like data, so it is not treated as a header row.")
-        table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
+        table.doubts.append((ProblemKind.HEADER, message.format(line=header.line, cells=_shown(header))))
         return None
     else:
         message = translatable("Line {line} is used as the header, but it may be a data row: “{cells}”.")
-    table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
+    table.doubts.append((ProblemKind.HEADER, message.format(line=header.line, cells=_shown(header))))
     return header
 
 
@@ -278,4 +278,4 @@ def _name_columns(table: Table, width: int, given: Sequence[str]) -> None:
     table.names = names
     if twice := [name for name, count in Counter(names).items() if name and count > 1]:
         message = translatable("Two columns are named “{name}”. Choose a header row with unique names, or import without a header.")
-        raise at_line(table.skipped_lines + 1, FileRefusal(Matter.HEADER, message.format(name=brief(twice[0], 40))))
+        raise at_line(table.skipped_lines + 1, FileRejected(ProblemKind.HEADER, message.format(name=brief(twice[0], 40))))

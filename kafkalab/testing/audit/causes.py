@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from kafkalab.common.texts import counted
 from kafkalab.testing.audit.progress import Work
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 
@@ -23,7 +23,7 @@ def with_cause(case: Case, unsafe_acks: Mapping[str, int]) -> Case:
     return replace(case, cause=_cause_in_brokers(case, run, run.strike, unsafe_acks) or _cause_in_application(case, run, run.strike))
 
 
-def _cause_in_brokers(case: Case, run: Run, strike: Strike, unsafe_acks: Mapping[str, int]) -> str:
+def _cause_in_brokers(case: Case, run: Run, strike: Injection, unsafe_acks: Mapping[str, int]) -> str:
     """Explain the loss of records that the application's client reported as written."""
     for comparison in case.comparisons:
         if comparison.action != "wrote" or not comparison.missing:
@@ -40,7 +40,7 @@ def _cause_in_brokers(case: Case, run: Run, strike: Strike, unsafe_acks: Mapping
     return ""
 
 
-def _cause_in_application(case: Case, run: Run, strike: Strike) -> str:
+def _cause_in_application(case: Case, run: Run, strike: Injection) -> str:
     if run.status:
         return "The application exited with an error before it had finished its work."
     inputs = [comparison for comparison in case.comparisons if comparison.action != "wrote"]

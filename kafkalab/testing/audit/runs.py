@@ -13,7 +13,7 @@ from kafkalab.testing.audit.progress import Work
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Strike:
+class Injection:
     """A fault that was injected."""
 
     text: str
@@ -47,7 +47,7 @@ class Run:
     unsafe_acks: Mapping[str, int] = field(default_factory=dict)
     """The ``acks`` config, 0 or 1, of each topic that the application wrote without waiting for the followers."""
     steady_work: frozenset[Work] = frozenset()
-    strike: Strike | None = None
+    strike: Injection | None = None
     obstacle: str = ""
     """The reason why the fault does not apply to the application, if the audit run found one."""
     records: RunRecords | None = None

@@ -13,7 +13,7 @@ from kafkalab.testing.audit.counts import Counts
 from kafkalab.testing.audit.faults import AnyFault, Fault
 from kafkalab.testing.audit.plans import NO_FAULT
 from kafkalab.testing.audit.progress import WRITING, Work
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 
 EARLY_EXIT_FRACTION: Final = 0.8
 """The threshold for an early exit, as a fraction of the time that the fault-free run took. If the application exits sooner, the fault is
@@ -133,7 +133,7 @@ def _verdict_without_fault(run: Run, baseline: Run) -> tuple[AuditVerdict, str]:
     return AuditVerdict.NOT_APPLICABLE, f"The application sent no request that triggers this fault within {run.duration_s:.1f} s."
 
 
-def _verdict_after_fault(fault: AnyFault, run: Run, strike: Strike, baseline: Run) -> tuple[AuditVerdict, str]:
+def _verdict_after_fault(fault: AnyFault, run: Run, strike: Injection, baseline: Run) -> tuple[AuditVerdict, str]:
     later = f"{strike.watched_s:.1f} s after the fault"
     if run.status is None:
         if strike.recovery_s is None:

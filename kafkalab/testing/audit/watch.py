@@ -17,7 +17,7 @@ from kafkalab.testing.audit.finite_feed import Stage
 from kafkalab.testing.audit.instances import Interrupted, pause
 from kafkalab.testing.audit.plans import AuditSetup, TrialPlan
 from kafkalab.testing.audit.progress import WORK_OF, Work
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 from kafkalab.testing.audit.stalls import describe_stall
 from kafkalab.testing.audit.steps import Script
 from kafkalab.testing.audit.testbed import NotApplicable, Testbed
@@ -278,12 +278,12 @@ class Watch:
                 return
             self._testbed.client.pause(REFRESH_MS / 1000)
 
-    def _fault_result(self, plan: TrialPlan, ended_ms: float) -> Strike:
+    def _fault_result(self, plan: TrialPlan, ended_ms: float) -> Injection:
         progress = self._progress
         recovery_ms = None if progress.resumed_ms is None else progress.resumed_ms - progress.struck_ms
         if recovery_ms is not None and isinstance(plan.fault, Fault) and plan.fault.repeats:
             recovery_ms = max(recovery_ms, progress.longest_pause_ms)
-        return Strike(
+        return Injection(
             text=self._testbed.description,
             work=Work.ANY if progress.struck is None else WORK_OF[progress.struck.api],
             at_s=(progress.struck_ms - self._cluster_started_ms) / 1000,

@@ -14,7 +14,7 @@ from kafkalab.ui.features.failover.election_view import ElectionView
 from kafkalab.ui.features.flow.controls import PRESS
 from kafkalab.ui.features.recordings.saved_view import show_view
 from kafkalab.ui.main_window import MainWindow
-from kafkalab.ui.model.core.election_steps import Happening
+from kafkalab.ui.model.core.election_steps import ElectionStepKind
 from kafkalab.ui.shell.parts.shortcuts import OLD_ACTION_IDS
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from kafkalab.ui.shell.services.flow import show_flow
@@ -68,7 +68,7 @@ def test_the_election_can_be_stepped_through(window: MainWindow) -> None:
         view.go(-1)
         view.grab()
         seen.append(view.step.happening)
-    assert len(seen) == 3 and seen[0] is Happening.ELECTED
+    assert len(seen) == 3 and seen[0] is ElectionStepKind.ELECTED
 
 
 def test_segments_that_were_not_recorded_are_not_drawn(window: MainWindow) -> None:

@@ -5,7 +5,7 @@ from collections import deque
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from kafkalab.analysis.applications.pace import Pace, Rhythm, Wait
+from kafkalab.analysis.applications.pace import CommitCadence, Pace, Wait
 from kafkalab.analysis.telemetry.group_statuses import GroupStatus, Rewind, WaitingRecord
 from kafkalab.engine.common.errors import Errors
 
@@ -92,7 +92,7 @@ class Attendance:
     """Whether its last members ran like a service. A batch job leaves as soon as it has caught up."""
     away_ms: float = 0.0
     """How long records have waited since ``active_ms``, not counting cluster faults."""
-    returns: Rhythm = field(default_factory=Rhythm)
+    returns: CommitCadence = field(default_factory=CommitCadence)
     """How long it usually stays away."""
 
 

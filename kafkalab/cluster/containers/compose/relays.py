@@ -9,7 +9,7 @@ from kafkalab.cluster.containers.compose.document import ComposeError
 from kafkalab.cluster.containers.compose.project import Service
 from kafkalab.cluster.plan.ports import PORT_MAX
 from kafkalab.cluster.plan.relay import RelaySetup
-from kafkalab.common.endpoints import Address, Entrance
+from kafkalab.common.endpoints import Address, RelayEndpoint
 
 DOCKER_HOST: Final = "host.docker.internal"
 
@@ -76,7 +76,7 @@ def relay_source() -> str:
 
 
 def check_host(request: RelayRequest) -> None:
-    """Validate the address that the entrances are bound to.
+    """Validate the address that the relay endpoints are bound to.
 
     :raises ComposeError: if it is not the address of one interface.
     """
@@ -105,19 +105,19 @@ def plan_relays(
         routes[service][port] = Route(port, request.port_for(service.name, port), has_header)
         return routes[service][port].host_port
 
-    entrances = {}
+    relay_endpoints = {}
     node_ids = {}
     for node in nodes:
         routes.setdefault(node.service, {})
         node_ids[node.service] = node.node_id
-        entrances[node.node_id] = tuple(
-            Entrance(listener.name, request.host, add_route(node.service, listener.port, has_header=True), listener.advertised)
+        relay_endpoints[node.node_id] = tuple(
+            RelayEndpoint(listener.name, request.host, add_route(node.service, listener.port, has_header=True), listener.advertised)
             for listener in node.listeners
         )
     http_ports = tuple(add_route(service, port, has_header=False) for service, ports in registry_ports.items() for port in ports)
     clients = sorted({service.name for service in services} - {service.name for service in routes})
     registry_names = frozenset(name for service in registry_ports for name in service.host_names)
-    setup = RelaySetup(request.host, entrances, http_ports, registry_names, frozenset(clients))
+    setup = RelaySetup(request.host, relay_endpoints, http_ports, registry_names, frozenset(clients))
     if len(set(setup.ports)) < len(setup.ports) or not all(0 < port <= PORT_MAX for port in setup.ports):
         raise ComposeError(f"The relays need different ports from 1 to {PORT_MAX}, not {', '.join(map(str, setup.ports))}.")
     relays = (

@@ -7,13 +7,13 @@ from contextlib import suppress
 from typing import Final
 
 from kafkalab.common.bind_addresses import bind_addresses
-from kafkalab.common.endpoints import ZOOKEEPER_LISTENER, Endpoint, Entrance, address_text
+from kafkalab.common.endpoints import ZOOKEEPER_LISTENER, Endpoint, RelayEndpoint, address_text
 from kafkalab.engine.capture.packing import CapturedConnection
 from kafkalab.engine.faults.network import CLIENTS
-from kafkalab.engine.server.entrance import EntrancePort
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.listener import open_server
 from kafkalab.engine.server.node_capture import NodeCapture
+from kafkalab.engine.server.relay_port import RelayPort
 from kafkalab.engine.server.zookeeper.linked import LinkedConnection
 from kafkalab.engine.server.zookeeper.tap import ZkTap
 from kafkalab.engine.telemetry.ring import ClosingCause
@@ -163,11 +163,11 @@ class ZkClientPort:
         self._links = links
         self._has_room = has_room
         self._listening: asyncio.Server | None = None
-        self._entrance: EntrancePort | None = None
+        self._relay_endpoint: RelayPort | None = None
         self._is_closed = False
 
-    async def bind(self, endpoint: Endpoint, entrance: Entrance | None = None) -> None:
-        """Bind the client port and its entrance.
+    async def bind(self, endpoint: Endpoint, relay_endpoint: RelayEndpoint | None = None) -> None:
+        """Bind the client port and its relay endpoint.
 
         :raises PortBusy: if the address is in use.
         """
@@ -175,10 +175,12 @@ class ZkClientPort:
         self._listening = await open_server(self._links.loop, lambda: ZkAcceptedConnection(self, self._links), hosts, endpoint.port)
         if self._is_closed:
             self._listening.close()
-        elif entrance is not None:
+        elif relay_endpoint is not None:
             links = self._links
-            self._entrance = EntrancePort(entrance, links.loop, links.clock, lambda _: ZkAcceptedConnection(self, links), self._has_room)
-            await self._entrance.bind(serve=True)
+            self._relay_endpoint = RelayPort(
+                relay_endpoint, links.loop, links.clock, lambda _: ZkAcceptedConnection(self, links), self._has_room
+            )
+            await self._relay_endpoint.bind(serve=True)
 
     def opened(self, connection: ZkAcceptedConnection) -> None:
         self.connections[connection] = None
@@ -191,7 +193,7 @@ class ZkClientPort:
         self._is_closed = True
         if self._listening is not None:
             self._listening.close()
-        if self._entrance is not None:
-            self._entrance.close()
+        if self._relay_endpoint is not None:
+            self._relay_endpoint.close()
         for connection in list(self.connections):
             connection.reset()

@@ -93,7 +93,7 @@ class ZooKeeperNode:
             make_durable(machine.storage, spec.data_dir)
             self._lock = machine.lock(spec.data_dir)
             self.zab.start(self.server)
-            await self._port.bind(endpoint, spec.entrance_of(endpoint.name))
+            await self._port.bind(endpoint, spec.relay_endpoint_of(endpoint.name))
             if spec.peer_endpoint is not None:
                 await self._peers.start(self.zab, bind_addresses(spec.peer_endpoint.host), spec.peer_endpoint.port)
         except DirLocked as e:

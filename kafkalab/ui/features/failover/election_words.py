@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.elections import VoteCounted
 from kafkalab.ui.language import tr, tr_message
-from kafkalab.ui.model.core.election_steps import Happening, Message, Seat, Step, Tally
+from kafkalab.ui.model.core.election_steps import ElectionStepKind, Message, Seat, Step, Tally
 from kafkalab.ui.model.core.states import NODE_SIGNS
 
 
@@ -19,13 +19,13 @@ def step_sentence(step: Step) -> str:
             return _counted(count, seat.tally, step.seats)
         case ev.QuorumLeaderElected():
             text = tr("{id} has a majority and becomes the leader of epoch {epoch}: the active controller.")
-        case ev.RaftStateChanged(old_state="prospective") as change if step.happening is Happening.FOLLOWED:
+        case ev.RaftStateChanged(old_state="prospective") as change if step.happening is ElectionStepKind.FOLLOWED:
             return tr("{id} gives up its pre-vote, and waits to hear from {leader}.").format(id=step.actor, leader=change.leader_id)
-        case ev.RaftStateChanged() as change if step.happening is Happening.FOLLOWED:
+        case ev.RaftStateChanged() as change if step.happening is ElectionStepKind.FOLLOWED:
             return tr("{id} now follows {leader}, the leader of epoch {epoch}.").format(
                 id=step.actor, leader=change.leader_id, epoch=seat.epoch
             )
-        case ev.RaftStateChanged() as change if step.happening is Happening.RESIGNED:
+        case ev.RaftStateChanged() as change if step.happening is ElectionStepKind.RESIGNED:
             return tr("{id} resigns as the leader: {cause}.").format(id=step.actor, cause=tr_message(change.cause))
         case ev.RaftStateChanged() as change if seat.role == "prospective" and seat.tally is None:
             # The only voter, and the successor that a resigning leader names, skip the pre-vote.
@@ -34,7 +34,7 @@ def step_sentence(step: Step) -> str:
             return tr("{id} asks whether it could win an election (a pre-vote): {cause}.").format(
                 id=step.actor, cause=tr_message(change.cause)
             )
-        case None if step.happening is Happening.SILENCE:
+        case None if step.happening is ElectionStepKind.SILENCE:
             text = tr("{id} hears nothing from the leader, so its timer runs down.")
         case None:
             return _away(seat)

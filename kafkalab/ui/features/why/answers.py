@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from kafkalab.analysis.telemetry.ledger import LedgerEntry, RecordsLost
-from kafkalab.analysis.why.chain import ChainStep, Thing
+from kafkalab.analysis.why.chain import ChainStep, ClusterResource
 from kafkalab.analysis.why.entries import offsets_words, trace_entry
 from kafkalab.analysis.why.errors import trace_error
 from kafkalab.analysis.why.faults import absences, link_faults, obstacles
@@ -68,7 +68,7 @@ def answer(cluster: ClusterModel, question: Question) -> Answer:
     return Answer(title, tracer.chain().steps, advice)
 
 
-def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
+def link_of(cluster: ClusterModel, thing: ClusterResource) -> Link | None:
     """Return a link to the resource that a step in the explanation refers to, or None if the UI no longer has a page for that resource."""
     # Use the client id to identify the application only if no other application has the same client id.
     candidates = [
@@ -175,6 +175,6 @@ def _trace_error(cluster: ClusterModel, tracer: Tracer, question: ErrorOf) -> st
         client=short_client_name(question.application, question.client_id, cluster.label_of(question.application)),
         error=given.error,
     )
-    client = Thing(node_id, client_id=question.client_id, application=question.application)
+    client = ClusterResource(node_id, client_id=question.client_id, application=question.application)
     tracer.add(ChainStep(given.last_ms, headline, tuple(filter(None, (given.subject, reason_of(given)))), client))
     return advice_of(given)

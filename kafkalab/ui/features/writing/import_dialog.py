@@ -10,7 +10,7 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout, Survey, names_in
+from kafkalab.records.files.options import NO_HEADER, FileRejected, ImportOptions, ProblemKind, RowLayout, Survey, names_in
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.writing.sending import CLIENT_ID, Records
 from kafkalab.ui.bridge.jobs import Job
@@ -50,9 +50,9 @@ _DELIMITERS: Final = {
     " ": translatable("Space character"),
 }
 _REMEDIES: Final = {
-    Matter.LAYOUT: translatable("Check the Content option."),
-    Matter.DELIMITER: translatable("Check the Delimiter option."),
-    Matter.HEADER: translatable("Check the Header row option."),
+    ProblemKind.LAYOUT: translatable("Check the Content option."),
+    ProblemKind.DELIMITER: translatable("Check the Delimiter option."),
+    ProblemKind.HEADER: translatable("Check the Header row option."),
 }
 _HEADER_ROW_MAX: Final = 30
 _REPORTED_EVERY: Final = 2000
@@ -156,7 +156,7 @@ class ImportDialog(BulkDialog):
             self._choosers[part].set_choice(TEXT.choice)
 
     def _read(self) -> None:
-        def check(job: Job) -> tuple[Rows, FileRefusal | None, TopicFit | None]:
+        def check(job: Job) -> tuple[Rows, FileRejected | None, TopicFit | None]:
             def progress(count: int) -> None:
                 job.check()
                 self.give_way()
@@ -170,7 +170,7 @@ class ImportDialog(BulkDialog):
                 fit = TopicFit(topic_survey.conventions(job.cancelled), partition_counts)
             try:
                 file.check(progress, limits, fit)
-            except FileRefusal as error:
+            except FileRejected as error:
                 # Still preview the records that precede the error. They show how the file is parsed, which helps the user pick the right
                 # options.
                 refusal = error
@@ -224,7 +224,7 @@ class ImportDialog(BulkDialog):
         self.text_columns.setEnabled(survey.is_table)
         self.reading.setText(" ".join(map(tr_message, survey.description())))
 
-    def _show(self, file: RecordFile, rows: Rows, refusal: FileRefusal | None, fit: TopicFit | None) -> None:
+    def _show(self, file: RecordFile, rows: Rows, refusal: FileRejected | None, fit: TopicFit | None) -> None:
         survey = file.survey
         # A file of whole records is left as it is, because importing an export must restore the same bytes.
         if fit is not None and survey.layout is not RowLayout.RECORDS and self._preselect_schemas(fit):
@@ -243,5 +243,5 @@ class ImportDialog(BulkDialog):
 
 
 def _warnings(survey: Survey) -> list[str]:
-    found = [f"{tr_message(text)} {tr(_REMEDIES[matter])}" if matter in _REMEDIES else tr_message(text) for matter, text in survey.doubts]
+    found = [f"{tr_message(text)} {tr(_REMEDIES[kind])}" if kind in _REMEDIES else tr_message(text) for kind, text in survey.doubts]
     return [*found, *map(tr_message, survey.notes)]

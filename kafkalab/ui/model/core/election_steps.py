@@ -73,7 +73,7 @@ class Message(NamedTuple):
         return self.sender if self.granted is None else self.receiver
 
 
-class Happening(Enum):
+class ElectionStepKind(Enum):
     """What a step is about."""
 
     AWAY = auto()
@@ -93,7 +93,7 @@ class Step(NamedTuple):
     number: int
     election: int  # the number of the step with which this election began
     at_ms: float
-    happening: Happening
+    happening: ElectionStepKind
     actor: int
     event: ev.Event | None
     seats: Mapping[int, Seat]
@@ -153,7 +153,7 @@ class ElectionSteps:
         is_leader = seat.role == "leader" and seat.epoch >= self._quorum.epoch
         has_majority = 2 * sum(other.is_away for other in seats) < len(seats)
         if not was_away and (is_leader or not self.is_settled or not has_majority):
-            self._add_step(at_ms, Happening.AWAY, node.node_id, None)
+            self._add_step(at_ms, ElectionStepKind.AWAY, node.node_id, None)
             if has_majority:
                 self._settle_if_agreed()
 
@@ -175,13 +175,13 @@ class ElectionSteps:
                 voters = seat.tally.voters if seat.tally else max(self._quorum.voter_count, len(event.votes))
                 tally = Tally(event.epoch, False, voters, frozenset(event.votes)) if event.votes else None
                 self._seats[event.node_id] = Seat(event.node_id, seat.state, "leader", event.epoch, tally=tally)
-                self._add_step(event.at_ms, Happening.ELECTED, event.node_id, event)
+                self._add_step(event.at_ms, ElectionStepKind.ELECTED, event.node_id, event)
                 self.is_settled = True
 
     def _state_changed(self, event: ev.RaftStateChanged, seat: Seat) -> None:
         role = event.new_state
         if role == "prospective" and self.is_settled and seat.timer is not None and seat.timer.kind == "fetch":
-            self._add_step(seat.timer.started_ms, Happening.SILENCE, event.node_id, None)
+            self._add_step(seat.timer.started_ms, ElectionStepKind.SILENCE, event.node_id, None)
         self._open_steps.pop(event.node_id, None)
         tally = seat.tally if role == "leader" else None
         voted_for = seat.voted_for if event.epoch == seat.epoch else -1
@@ -189,13 +189,13 @@ class ElectionSteps:
         if role != "leader":
             self._drop_messages(event.node_id)
         if role in ("prospective", "candidate"):
-            self._add_step(event.at_ms, Happening.ASKED, event.node_id, event)
+            self._add_step(event.at_ms, ElectionStepKind.ASKED, event.node_id, event)
         elif role == "resigned":
-            self._add_step(event.at_ms, Happening.RESIGNED, event.node_id, event)
+            self._add_step(event.at_ms, ElectionStepKind.RESIGNED, event.node_id, event)
         elif role == "follower" and self.steps:
             # Once the election is over, only its last steps are still to come. A controller that restarts later is not part of it.
             if not self.is_settled or seat.role:
-                self._add_step(event.at_ms, Happening.FOLLOWED, event.node_id, event)
+                self._add_step(event.at_ms, ElectionStepKind.FOLLOWED, event.node_id, event)
             self._settle_if_agreed()
 
     def _settle_if_agreed(self) -> None:
@@ -241,10 +241,10 @@ class ElectionSteps:
         if seat.tally is None and asker in self._open_steps:
             self._amend(asker, self._open_steps[asker])
             return
-        if self.steps and (self.steps[-1].happening, self.steps[-1].actor) == (Happening.ASKED_AGAIN, asker):
+        if self.steps and (self.steps[-1].happening, self.steps[-1].actor) == (ElectionStepKind.ASKED_AGAIN, asker):
             # A controller without a majority asks forever. Its attempts would push the start of the election out of the list.
             self.steps.pop()
-        self._add_step(event.at_ms, Happening.ASKED_AGAIN, asker, event)
+        self._add_step(event.at_ms, ElectionStepKind.ASKED_AGAIN, asker, event)
 
     def _vote_answered(self, event: ev.VoteAnswered, seat: Seat) -> None:
         voter, candidate = event.node_id, event.candidate_id
@@ -253,7 +253,7 @@ class ElectionSteps:
         if (request := self._messages.get((candidate, voter))) is not None and request.granted is None:
             self._messages[candidate, voter] = request._replace(has_arrived=request.pre_vote == event.pre_vote)
         self._messages[voter, candidate] = Message(voter, candidate, event.pre_vote, event.granted)
-        self._add_step(event.at_ms, Happening.ANSWERED, voter, event)
+        self._add_step(event.at_ms, ElectionStepKind.ANSWERED, voter, event)
 
     def _vote_counted(self, event: VoteCounted, seat: Seat) -> None:
         if (tally := seat.tally) is None:
@@ -264,18 +264,20 @@ class ElectionSteps:
         )
         self._seats[event.node_id] = seat._replace(tally=tally._replace(granted=granted, rejected=rejected))
         self._messages[event.voter_id, event.node_id] = Message(event.voter_id, event.node_id, event.pre_vote, event.granted, True)
-        self._add_step(event.at_ms, Happening.COUNTED, event.node_id, event)
+        self._add_step(event.at_ms, ElectionStepKind.COUNTED, event.node_id, event)
 
     def _drop_messages(self, candidate: int) -> None:
         self._messages = {route: message for route, message in self._messages.items() if message.candidate != candidate}
 
-    def _add_step(self, at_ms: float, happening: Happening, actor: int, event: ev.Event | None) -> None:
+    def _add_step(self, at_ms: float, happening: ElectionStepKind, actor: int, event: ev.Event | None) -> None:
         last = self.steps[-1] if self.steps else None
         number = 0 if last is None else last.number + 1
         seat, begins = self._seat(actor), False
-        if happening not in (Happening.ANSWERED, Happening.COUNTED, Happening.FOLLOWED):
+        if happening not in (ElectionStepKind.ANSWERED, ElectionStepKind.COUNTED, ElectionStepKind.FOLLOWED):
             # A controller that is left behind in an old epoch is still busy with the last election.
-            begins = seat.epoch >= self._quorum.epoch and (self.is_settled or (happening is Happening.AWAY and seat.role == "leader"))
+            begins = seat.epoch >= self._quorum.epoch and (
+                self.is_settled or (happening is ElectionStepKind.AWAY and seat.role == "leader")
+            )
             if self.is_settled:
                 self._messages = {route: message for route, message in self._messages.items() if message.candidate == actor}
             self.is_settled = False

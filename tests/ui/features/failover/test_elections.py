@@ -19,7 +19,7 @@ from kafkalab.ui.features.failover.election_words import step_sentence, tally_ca
 from kafkalab.ui.features.failover.quorum_drawing import LABELLED_FROM, REACH
 from kafkalab.ui.features.failover.replica_choice import verdicts
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.core.election_steps import Happening, Step
+from kafkalab.ui.model.core.election_steps import ElectionStepKind, Step
 from kafkalab.ui.model.core.elections import Candidates, LeaderElection
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.parts.stage import CLUSTER
@@ -89,8 +89,8 @@ def test_the_first_timer_to_expire_starts_the_election_and_a_majority_ends_it(vo
     assert deadlines.keys() == killed.seats.keys() - {quorum.leader}
     assert asked.actor == min(deadlines, key=deadlines.__getitem__) and asked.at_ms == pytest.approx(deadlines[asked.actor], abs=2)
     assert [message.pre_vote for message in asked.messages] == [True] * (voters - 1)
-    (won,) = (step for step in others if step.happening is Happening.ELECTED)
-    counted = next(step for step in reversed(others) if step.happening is Happening.COUNTED).seats[won.actor].tally
+    (won,) = (step for step in others if step.happening is ElectionStepKind.ELECTED)
+    counted = next(step for step in reversed(others) if step.happening is ElectionStepKind.COUNTED).seats[won.actor].tally
     assert counted is not None and not counted.pre_vote and len(counted.granted) == counted.needed == voters // 2 + 1
     assert won.actor == quorum.world.elect().node_id and quorum.model.election_steps.is_settled
 
@@ -101,8 +101,8 @@ def test_an_isolated_leader_leaves_a_timer_to_replay() -> None:
     quorum.run(8_000)
     first, *others = quorum.election
     timer = first.seats[first.actor].timer
-    assert first.happening is Happening.SILENCE and timer is not None and timer.share_left(first.at_ms) == 1
-    assert Happening.RESIGNED in {step.happening for step in others}
+    assert first.happening is ElectionStepKind.SILENCE and timer is not None and timer.share_left(first.at_ms) == 1
+    assert ElectionStepKind.RESIGNED in {step.happening for step in others}
     assert others[0].at_ms == pytest.approx(timer.deadline_ms, abs=2)
 
 
@@ -126,7 +126,12 @@ def test_a_lost_majority_does_not_fill_the_list(qtbot: QtBot, snapshot: Snapshot
     for node_id in sorted(quorum.model.election_steps.seats().keys() - {quorum.leader}):
         quorum.kill(node_id)
     quorum.run(60_000)
-    assert [step.happening for step in quorum.election] == [Happening.AWAY, Happening.RESIGNED, Happening.ASKED, Happening.ASKED_AGAIN]
+    assert [step.happening for step in quorum.election] == [
+        ElectionStepKind.AWAY,
+        ElectionStepKind.RESIGNED,
+        ElectionStepKind.ASKED,
+        ElectionStepKind.ASKED_AGAIN,
+    ]
     assert shown(qtbot, ElectionView(quorum.model)).sentence == snapshot
 
 
@@ -155,7 +160,7 @@ def test_five_controllers_keep_their_size_and_distance_in_a_small_window(qtbot: 
 
 def test_an_old_recording_shows_only_what_it_holds() -> None:
     steps = failed_over(without=NEW_EVENTS).election
-    assert {Happening.ASKED, Happening.ANSWERED, Happening.ELECTED} <= {step.happening for step in steps}
+    assert {ElectionStepKind.ASKED, ElectionStepKind.ANSWERED, ElectionStepKind.ELECTED} <= {step.happening for step in steps}
     assert not any(seat.timer for step in steps for seat in step.seats.values())
     assert not any(message.granted is None or message.has_arrived for step in steps for message in step.messages)
 

@@ -1,6 +1,6 @@
 """Tests what makes a stall certain."""
 
-from kafkalab.analysis.applications.pace import Rhythm, Wait
+from kafkalab.analysis.applications.pace import CommitCadence, Wait
 from kafkalab.analysis.applications.verdicts import Stall, judge_stall
 
 CERTAIN = Stall(doubt="")
@@ -8,7 +8,7 @@ MAY_BE_PAUSED = "It may have paused the partition."
 
 
 def steady_rhythm():
-    rhythm = Rhythm()
+    rhythm = CommitCadence()
     for number in range(3):
         rhythm.add(5_000, records=10, lag=0, now_ms=number * 5_000)
     return rhythm
@@ -36,8 +36,8 @@ def test_weaker_evidence_does_not_take_back_a_certain_stall():
 
 def test_a_stall_stays_certain_when_its_proof_is_gone():
     waits = [stalled_wait()]
-    judge_stall(Rhythm(), waits, has_proof=True)
-    assert judge_stall(Rhythm(), waits, has_proof=False) == CERTAIN
+    judge_stall(CommitCadence(), waits, has_proof=True)
+    assert judge_stall(CommitCadence(), waits, has_proof=False) == CERTAIN
 
 
 def test_judging_again_does_not_remove_a_doubt():

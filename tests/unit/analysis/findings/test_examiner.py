@@ -53,8 +53,8 @@ class Bench:
         return self.examiner.findings()
 
 
-class Happening(ClientDiagnosis):
-    kind, title, advice = "happening", "Happening", translatable("Change {setting}.")
+class ElectionStepKind(ClientDiagnosis):
+    kind, title, advice = "happening", "ElectionStepKind", translatable("Change {setting}.")
     setting = "auto.offset.reset"
     apis = (ApiKey.PRODUCE,)
 
@@ -62,7 +62,7 @@ class Happening(ClientDiagnosis):
         self.report(seen.client, translatable("{client} did it.").format(client=seen.client), proof=[seen.id])
 
 
-class State(Happening):
+class State(ElectionStepKind):
     """A condition that lasts until 20 s. Its cause is resolved at 30 s, or at 1 s for the client named ``brief``."""
 
     kind = "state"
@@ -77,7 +77,7 @@ class State(Happening):
 
 
 def test_an_event_finding_uses_library_terms_and_resolves_after_a_minute() -> None:
-    bench = Bench(Happening)
+    bench = Bench(ElectionStepKind)
     bench.send("kafkajs", 100)
     (finding,) = bench.at(1)
     assert str(finding) == "warning [happening]: kafkajs did it. Change fromBeginning."
@@ -96,12 +96,12 @@ def test_a_state_finding_becomes_a_warning_in_a_stable_cluster_and_reports_its_r
 
 
 def test_invented_client_ids_are_bounded_and_their_text_stays_on_one_line() -> None:
-    bench = Bench(Happening)
+    bench = Bench(ElectionStepKind)
     for number in range(3 * FINDINGS_PER_KIND_MAX):
         bench.send(f"{{x}}\n\x1b[2J{number}")
     findings = bench.at(1)
     assert len(findings) == FINDINGS_PER_KIND_MAX and all(str(finding).isprintable() for finding in findings)
-    assert bench.examiner.cut_kinds() == [Happening.kind]
+    assert bench.examiner.cut_kinds() == [ElectionStepKind.kind]
     bench.examiner.clear()
     assert bench.examiner.cut_kinds() == []
 
@@ -116,11 +116,11 @@ def test_malformed_requests_trip_no_diagnosis(caplog: pytest.LogCaptureFixture) 
 
 @pytest.mark.expects_warnings
 def test_a_diagnosis_that_fails_is_logged_once_and_silences_no_other(caplog: pytest.LogCaptureFixture) -> None:
-    class Broken(Happening):
+    class Broken(ElectionStepKind):
         def on_request(self, seen: Seen) -> None:
             raise KeyError(seen.id)
 
-    bench = Bench(Broken, Happening)
+    bench = Bench(Broken, ElectionStepKind)
     bench.send("app", 2)
     assert len(bench.at(1)) == len(caplog.records) == 1
 
@@ -196,11 +196,11 @@ def test_requests_that_arrived_together_are_examined_in_their_order() -> None:
     assert numbers == [0, 1, 2]
 
 
-class Excusable(Happening):
+class Excusable(ElectionStepKind):
     skips_excused_requests = True
 
 
-@pytest.mark.parametrize(("kind", "count"), [(Happening, 1), (Excusable, 0)])
+@pytest.mark.parametrize(("kind", "count"), [(ElectionStepKind, 1), (Excusable, 0)])
 def test_a_diagnosis_can_skip_the_requests_of_an_excused_application(kind: type[ClientDiagnosis], count: int) -> None:
     bench = Bench(kind)
     bench.at(1, [NodeStopped(at_ms=1_000, node_id=1, cause="")])

@@ -1,4 +1,4 @@
-"""Tests for planning the relays of a Compose project, and for the entrances of a running cluster."""
+"""Tests for planning the relays of a Compose project, and for the relay endpoints of a running cluster."""
 
 import asyncio
 import itertools
@@ -20,7 +20,7 @@ from kafkalab.cluster.containers.relay_program import End, proxy_header
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.relay import RelaySetup
-from kafkalab.common.endpoints import Entrance
+from kafkalab.common.endpoints import RelayEndpoint
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -75,7 +75,7 @@ def test_listener_for_containers_does_not_take_its_port_on_the_host() -> None:
 )
 def test_containers_are_given_the_original_name_if_it_leads_to_the_relay(host: str, advertised: str) -> None:
     cluster = planned(kafka={**broker("9092:9092", advertised_listeners=f"PLAINTEXT://{host}:9092"), "hostname": "broker"})
-    assert cluster.options.relay.entrances == {1: (Entrance("PLAINTEXT", BRIDGE, 41_001, (advertised, 9092)),)}
+    assert cluster.options.relay.relay_endpoints == {1: (RelayEndpoint("PLAINTEXT", BRIDGE, 41_001, (advertised, 9092)),)}
 
 
 def test_listener_at_the_docker_host_is_bound_where_containers_reach_it() -> None:
@@ -106,25 +106,25 @@ def test_only_the_replaced_services_topics_and_users_are_created() -> None:
 
 
 @pytest.mark.parametrize("host", ["0.0.0.0", "::", "", "example.com"])
-def test_entrances_need_one_address(host: str) -> None:
+def test_relay_endpoints_need_one_address(host: str) -> None:
     with pytest.raises(ConfigError, match="one IP address"):
         planned(RelayRequest(host, lambda service, port: 41_001), kafka=broker())
 
 
 @pytest.mark.parametrize("chosen", [0, 41_001])
-def test_entrances_need_their_own_ports(chosen: int) -> None:
+def test_relay_endpoints_need_their_own_ports(chosen: int) -> None:
     with pytest.raises(ConfigError, match="different ports"):
         planned(RelayRequest(BRIDGE, lambda service, port: chosen), kafka=broker("9092:9092", advertised_listeners=TWO_LISTENERS))
 
 
 def one_broker(port: int, config: dict[str, str]) -> ClusterOptions:
-    relay = RelaySetup(HOST, {1: (Entrance("IN", HOST, port, ("kafka", 9092)),)})
+    relay = RelaySetup(HOST, {1: (RelayEndpoint("IN", HOST, port, ("kafka", 9092)),)})
     listeners = {"listeners": f"IN://{HOST}:0", "listener.security.protocol.map": "IN:PLAINTEXT"}
     return ClusterOptions(brokers=1, controllers=1, combined=True, control=None, config=listeners | config, relay=relay)
 
 
 @pytest.mark.integration
-def test_busy_entrance_is_reported() -> None:
+def test_busy_relay_endpoint_is_reported() -> None:
     port = free_port()
     with (
         socket.create_server((HOST, port)),

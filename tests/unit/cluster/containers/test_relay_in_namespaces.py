@@ -253,7 +253,7 @@ def test_relay_is_unhealthy_while_its_broker_is_down(killed: AroundKill) -> None
     assert not killed.is_healthy
 
 
-def test_entrance_comes_back_with_its_broker(killed: AroundKill) -> None:
+def test_relay_endpoint_comes_back_with_its_broker(killed: AroundKill) -> None:
     assert killed.advertised_after_restart == "kafka:9092"
 
 

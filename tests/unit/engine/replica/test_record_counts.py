@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from kafkalab.engine.replica import record_counts
-from kafkalab.engine.replica.record_counts import RecordCounts, Remains
+from kafkalab.engine.replica.record_counts import CompactionGaps, RecordCounts
 from tests.unit.engine.log.compaction.test_cleaner import House
 from tests.unit.engine.replica.test_levels import segments_level
 
@@ -48,7 +48,7 @@ def test_a_large_log_is_counted_over_several_samples(tmp_path: Path, monkeypatch
     house.manager.close(1)
 
 
-def remains(house: House) -> Remains:
+def remains(house: House) -> CompactionGaps:
     counts = RecordCounts()
     counts.empty_offsets(house.log)
     return counts.remains(house.log.topic_partition)
@@ -77,5 +77,5 @@ def test_the_delete_horizon_is_reported_while_a_tombstone_is_left(tmp_path: Path
     house.clock.advance(5_000)
     write(house, 20, 20)
     house.clean()
-    assert remains(house) == Remains(holes=((0, 1),))
+    assert remains(house) == CompactionGaps(holes=((0, 1),))
     house.manager.close(1)

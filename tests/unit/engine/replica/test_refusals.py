@@ -5,14 +5,14 @@ import logging
 import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.replica.refusals import INTERVAL_MS, RefusalLog
+from kafkalab.engine.replica.refusals import INTERVAL_MS, DenialLog
 from tests.support.fakes.manual_clock import ManualClock
 
 
 def test_rejections_are_logged_with_their_reason_at_most_once_a_second(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO)
     clock = ManualClock()
-    refusals = RefusalLog(1, clock)
+    refusals = DenialLog(1, clock)
     for _ in range(500):
         refusals.log("t-0", "billing", ApiError(Errors.INVALID_RECORD, "the stream is truncated"))
     refusals.log("t-0", "billing", ApiError(Errors.NOT_ENOUGH_REPLICAS, "nothing is wrong with it"))

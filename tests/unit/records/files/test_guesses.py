@@ -4,7 +4,7 @@ import pytest
 
 from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
-from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout
+from kafkalab.records.files.options import NO_HEADER, FileRejected, ImportOptions, ProblemKind, RowLayout
 from kafkalab.records.formats import FormatError
 
 RECORD = '{"key": "k", "value": "v"}\n'
@@ -60,41 +60,41 @@ def test_an_unambiguous_table_raises_no_warning(checked, content, delimiter, hea
     ],
 )
 def test_a_word_that_may_be_data_does_not_make_a_header(checked, content):
-    assert Matter.HEADER in matters(checked("a.csv", content))
+    assert ProblemKind.HEADER in matters(checked("a.csv", content))
 
 
 @pytest.mark.parametrize("content", ["name,city\nann,Oslo\n", ",name,city\nx,ann,Oslo\n", "who,age\nann,-\nbo,31\n"])
 def test_familiar_names_or_a_word_above_numbers_make_a_header(checked, content):
     survey = checked("a.csv", content)
     assert survey.header_row == 1
-    assert Matter.HEADER not in matters(survey)
+    assert ProblemKind.HEADER not in matters(survey)
 
 
 @pytest.mark.parametrize(
     ("name", "content", "matter", "count", "choice"),
     [
-        ("a.csv", "7,Ida,Rome\n8,Jo,Bern", Matter.HEADER, 2, {"header_row": NO_HEADER}),
-        ("a.csv", "us-7,a,x\nus-8,b,y", Matter.HEADER, 2, {"header_row": NO_HEADER}),
-        ("a.csv", "Ida,Rome\nJo,Bern", Matter.HEADER, 1, {"header_row": 1}),
-        ("a.csv", "Sales,,\nExported,today,\nid,n,m\n1,2,3\n4,5,6", Matter.HEADER, 2, {"header_row": 3}),
-        ("a.csv", "Orders\n\nkey;value\nk;v", Matter.HEADER, 1, {"header_row": 3}),
-        ("a.csv", "id;a,b\n1;c,d", Matter.DELIMITER, 1, {"delimiter": ";"}),
-        ("a.csv", "a:b\n1:2", Matter.DELIMITER, 1, {"delimiter": ":"}),
-        ("a.csv", "key,value,note\nk,v,n", Matter.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
-        ("a.csv", "timestamp,value\n1,2", Matter.LAYOUT, 1, {"layout": RowLayout.VALUES}),
-        ("a.txt", "id,n\n1,2", Matter.LAYOUT, 2, {"layout": RowLayout.LINES}),
-        ("a.txt", "% Reached the end\n" + RECORD, Matter.LAYOUT, 2, {"layout": RowLayout.LINES}),
-        ("a.jsonl", '{"value": 21.5}', Matter.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
-        ("a.jsonl", RECORD + '{"id": 1}\n' * 2, Matter.LAYOUT, 3, {"layout": RowLayout.VALUES}),
-        ("a.jsonl", '{"id": 1}\n' * 500 + RECORD, Matter.LAYOUT, 501, {"layout": RowLayout.VALUES}),
-        ("a.json", '{"records": [' + RECORD.strip() + "]}", Matter.LAYOUT, 1, {"layout": RowLayout.VALUES}),
-        ("a.csv", "id,n\n1,2\n3,n/a\n", Matter.MIXED_COLUMNS, 2, {"text_columns": frozenset("n"), "header_row": 1}),
-        ("a.csv", "id;n\n1;1.234\n", Matter.MIXED_COLUMNS, 1, {"text_columns": frozenset("n")}),
-        ("a.csv", "key,value,timestamp\nk,v,2026-03-01 12:00", Matter.LOCAL_TIMES, 1, {"keep_timestamps": False}),
-        ("a.csv", "key,value\nk,", Matter.EMPTY_VALUES, 1, None),
-        ("a.csv", "key;value\n5,10511E+15;v", Matter.ROUNDED_NUMBERS, 1, None),
-        ("a.csv", "id,n\n5.10511E+15,1", Matter.ROUNDED_NUMBERS, 1, None),
-        ("a.csv", "name,n\na,1\nb,2\nTotal,3", Matter.TOTAL_ROW, 3, None),
+        ("a.csv", "7,Ida,Rome\n8,Jo,Bern", ProblemKind.HEADER, 2, {"header_row": NO_HEADER}),
+        ("a.csv", "us-7,a,x\nus-8,b,y", ProblemKind.HEADER, 2, {"header_row": NO_HEADER}),
+        ("a.csv", "Ida,Rome\nJo,Bern", ProblemKind.HEADER, 1, {"header_row": 1}),
+        ("a.csv", "Sales,,\nExported,today,\nid,n,m\n1,2,3\n4,5,6", ProblemKind.HEADER, 2, {"header_row": 3}),
+        ("a.csv", "Orders\n\nkey;value\nk;v", ProblemKind.HEADER, 1, {"header_row": 3}),
+        ("a.csv", "id;a,b\n1;c,d", ProblemKind.DELIMITER, 1, {"delimiter": ";"}),
+        ("a.csv", "a:b\n1:2", ProblemKind.DELIMITER, 1, {"delimiter": ":"}),
+        ("a.csv", "key,value,note\nk,v,n", ProblemKind.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
+        ("a.csv", "timestamp,value\n1,2", ProblemKind.LAYOUT, 1, {"layout": RowLayout.VALUES}),
+        ("a.txt", "id,n\n1,2", ProblemKind.LAYOUT, 2, {"layout": RowLayout.LINES}),
+        ("a.txt", "% Reached the end\n" + RECORD, ProblemKind.LAYOUT, 2, {"layout": RowLayout.LINES}),
+        ("a.jsonl", '{"value": 21.5}', ProblemKind.LAYOUT, 1, {"layout": RowLayout.RECORDS}),
+        ("a.jsonl", RECORD + '{"id": 1}\n' * 2, ProblemKind.LAYOUT, 3, {"layout": RowLayout.VALUES}),
+        ("a.jsonl", '{"id": 1}\n' * 500 + RECORD, ProblemKind.LAYOUT, 501, {"layout": RowLayout.VALUES}),
+        ("a.json", '{"records": [' + RECORD.strip() + "]}", ProblemKind.LAYOUT, 1, {"layout": RowLayout.VALUES}),
+        ("a.csv", "id,n\n1,2\n3,n/a\n", ProblemKind.MIXED_COLUMNS, 2, {"text_columns": frozenset("n"), "header_row": 1}),
+        ("a.csv", "id;n\n1;1.234\n", ProblemKind.MIXED_COLUMNS, 1, {"text_columns": frozenset("n")}),
+        ("a.csv", "key,value,timestamp\nk,v,2026-03-01 12:00", ProblemKind.LOCAL_TIMES, 1, {"keep_timestamps": False}),
+        ("a.csv", "key,value\nk,", ProblemKind.EMPTY_VALUES, 1, None),
+        ("a.csv", "key;value\n5,10511E+15;v", ProblemKind.ROUNDED_NUMBERS, 1, None),
+        ("a.csv", "id,n\n5.10511E+15,1", ProblemKind.ROUNDED_NUMBERS, 1, None),
+        ("a.csv", "name,n\na,1\nb,2\nTotal,3", ProblemKind.TOTAL_ROW, 3, None),
     ],
 )
 def test_a_guess_raises_a_warning_until_the_user_chooses(checked, name, content, matter, count, choice):
@@ -140,7 +140,7 @@ def test_the_output_of_a_console_consumer_with_keys(checked):
 )
 def test_the_native_field_name_wins_and_the_ignored_alias_is_reported(checked, name, content):
     survey = checked(name, content)
-    assert (pairs(survey), survey.doubts) == ([("k", "v")], [(Matter.LAYOUT, "These fields are ignored: payload.")])
+    assert (pairs(survey), survey.doubts) == ([("k", "v")], [(ProblemKind.LAYOUT, "These fields are ignored: payload.")])
 
 
 def test_the_lines_that_a_spreadsheet_has_changed_are_named(checked):
@@ -185,11 +185,11 @@ def test_a_record_is_rejected_from_the_first_byte_over_the_limit(checked):
     # The batch header takes 61 bytes, and the record has 9 bytes of overhead.
     limits = Limits("t", 1, 1000)
     assert checked("a.txt", "a\n" + "x" * 930, limits).count == 2
-    with pytest.raises(FileRefusal, match=r"Line 2.*1,001 bytes.*is 1,000"):
+    with pytest.raises(FileRejected, match=r"Line 2.*1,001 bytes.*is 1,000"):
         checked("a.txt", "a\n" + "x" * 931, limits)
 
 
 def test_a_record_that_fits_only_compressed(checked):
     assert "Lines: 1" in checked("a.txt", "x" * 5000, Limits("t", 1, 1000, (1, 1))).notes[0]
-    with pytest.raises(FileRefusal, match=r"max\.message\.bytes"):
+    with pytest.raises(FileRejected, match=r"max\.message\.bytes"):
         checked("a.txt", "x" * 5000, Limits("t", 1, 1000, (1, 0)))

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from kafkalab.records.files.importing import RecordFile
-from kafkalab.records.files.options import ImportOptions, Matter
+from kafkalab.records.files.options import ImportOptions, ProblemKind
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind
 from kafkalab.records.writing.producer import NewRecord
 
@@ -103,7 +103,7 @@ def test_what_redpanda_console_has_parsed_is_restored(checked, value, expected):
 
 def test_json_rewritten_by_redpanda_console_raises_a_warning(checked):
     survey = checked([console(0, wrapped({"n": 10.5}, "json", len('{"n":10.50}')))])
-    assert [matter for matter, _ in survey.doubts] == [Matter.REWRITTEN_JSON]
+    assert [matter for matter, _ in survey.doubts] == [ProblemKind.REWRITTEN_JSON]
 
 
 @pytest.mark.parametrize(

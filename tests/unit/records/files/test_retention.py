@@ -7,7 +7,7 @@ import pytest
 
 from kafkalab.records.files import limits
 from kafkalab.records.files.importing import RecordFile
-from kafkalab.records.files.options import FileRefusal, ImportOptions, Matter
+from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind
 
 DAY_MS = 86_400_000
 CONFIGS = {"cleanup.policy": "delete", "message.timestamp.type": "CreateTime", "retention.ms": str(DAY_MS)}
@@ -34,9 +34,9 @@ def days_ago(days):
 @pytest.mark.parametrize("policy", ["delete", "compact,delete"])
 @pytest.mark.parametrize("days", [2, None])
 def test_a_record_that_is_past_the_retention_is_rejected(checked, policy, days):
-    with pytest.raises(FileRefusal, match=r"^Line 2: .*retention\.ms") as raised:
+    with pytest.raises(FileRejected, match=r"^Line 2: .*retention\.ms") as raised:
         checked(CONFIGS | {"cleanup.policy": policy}, days_ago(days) if days else 0)
-    assert raised.value.matter is Matter.TIMESTAMPS
+    assert raised.value.kind is ProblemKind.TIMESTAMPS
 
 
 @pytest.mark.parametrize(

@@ -10,18 +10,18 @@ from kafkalab.testing.audit.causes import with_cause
 from kafkalab.testing.audit.comparison import Comparison
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.reports import Report, as_json, as_junit, case_lines, closing_lines, is_folded
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 WROTE = Comparison(topic="invoices", action="wrote", matched_by="key", expected=30, missing=3)
 COMMITTED = Comparison(topic="orders", action="committed", matched_by="key", expected=30, missing=0)
-STRIKE = Strike(text="Injected.", work=Work.ANY, watched_s=9, recovery_s=1)
+STRIKE = Injection(text="Injected.", work=Work.ANY, watched_s=9, recovery_s=1)
 OUTAGE = replace(STRIKE, has_outage=True)
 CRASH = replace(STRIKE, has_restarted_application=True)
 LOSS = (ApplicationSummary(name="billing", writes=(TopicWrites("invoices", acknowledged=30, lost=3),)),)
 
 
-def failed(*comparisons: Comparison, strike: Strike = STRIKE, status: int | None = None, **observed: object) -> Case:
+def failed(*comparisons: Comparison, strike: Injection = STRIKE, status: int | None = None, **observed: object) -> Case:
     run = Run(status=status, duration_s=9, strike=strike, **observed)
     return with_cause(Case("fault", AuditVerdict.FAILED, "Injected.", run, comparisons), run.unsafe_acks)
 

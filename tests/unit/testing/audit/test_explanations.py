@@ -16,7 +16,7 @@ from kafkalab.testing.audit.feed import Feed
 from kafkalab.testing.audit.plans import AuditSetup
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.reports import case_lines
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 
 
@@ -33,7 +33,7 @@ from kafkalab.testing.audit.verdicts import AuditVerdict, Case
     ],
 )
 def test_known_library_behavior_is_explained(library: str, fault: str, api: str, recovery_s: float | None, is_explained: bool) -> None:
-    strike = Strike(text="", work=Work.PRODUCE, watched_s=9, recovery_s=recovery_s)
+    strike = Injection(text="", work=Work.PRODUCE, watched_s=9, recovery_s=recovery_s)
     run = Run(status=None, duration_s=9, strike=strike, applications=(ApplicationSummary(name="billing", library=library),))
     case = Case(fault, AuditVerdict.FAILED, "Failed.", run)
     assert (with_library_note(case, frozenset({api})) != case) is is_explained

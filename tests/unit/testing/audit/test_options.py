@@ -19,7 +19,7 @@ from kafkalab.cli.main import commands
 from kafkalab.common.processes import collector
 from kafkalab.testing.audit import auditor
 from kafkalab.testing.audit.progress import Work
-from kafkalab.testing.audit.verdicts import Run, Strike
+from kafkalab.testing.audit.verdicts import Injection, Run
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
     diagnosis.report(Client("billing", "billing"), "It reads one offset.", severity=severity)
     (finding,) = diagnosis.findings.values()
     calm = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce"}), has_acknowledged_produce=True)
-    struck = replace(calm, strike=Strike(text="Struck.", work=Work.PRODUCE, watched_s=1, recovery_s=0.5), findings=(finding,))
+    struck = replace(calm, strike=Injection(text="Struck.", work=Work.PRODUCE, watched_s=1, recovery_s=0.5), findings=(finding,))
     monkeypatch.setattr(auditor, "run_once", lambda setup, plan, interrupted: calm if plan is None else struck)
     # Prevent the command from tuning the garbage collector of the test process.
     monkeypatch.setattr(collector, "collect_rarely", lambda: None)

@@ -22,7 +22,7 @@ from kafkalab.testing.audit.matching import AUTOMATIC, Matcher, parse_matchers
 from kafkalab.testing.audit.plans import AuditSetup
 from kafkalab.testing.audit.progress import Work
 from kafkalab.testing.audit.reports import Report, as_json, as_junit
-from kafkalab.testing.audit.runs import Run, Strike
+from kafkalab.testing.audit.runs import Injection, Run
 from kafkalab.testing.audit.verdicts import Case
 
 FED = frozenset(range(9))
@@ -45,7 +45,7 @@ def run(text: str, **named: Any) -> Run:
 
 def audit(*runs: Run, fault: str = "moved-leader", **options: Any) -> list[Case]:
     """Audit an application whose runs have these results. The fault is injected in the last run."""
-    faulty = replace(runs[-1], strike=Strike(text="Injected.", work=Work.PRODUCE, watched_s=3, recovery_s=1))
+    faulty = replace(runs[-1], strike=Injection(text="Injected.", work=Work.PRODUCE, watched_s=3, recovery_s=1))
     with patch.object(auditor, "run_once", side_effect=[*runs[:-1], faulty]):
         return list(auditor.audit_cases(replace(SETUP, **options), faults_named([fault]), threading.Event()))
 

@@ -11,12 +11,12 @@ from kafkalab.engine.faults.rule_checks import checked
 from kafkalab.testing.audit.faults import FAULTS, faults_named
 from kafkalab.testing.audit.progress import WORK_OF, Work
 from kafkalab.testing.audit.reports import Report, as_json, as_junit, case_lines
-from kafkalab.testing.audit.verdicts import AuditVerdict, Case, Run, Strike, judge, judge_baseline, trigger_api
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case, Injection, Run, judge, judge_baseline, trigger_api
 
 FAULT = {fault.name: fault for fault in FAULTS}
 ENDS = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce", "Fetch"}), has_acknowledged_produce=True)
 RUNS_ON = replace(ENDS, status=None, duration_s=16, worked_s=15)
-RESUMED = Strike(text="Struck.", work=Work.PRODUCE, watched_s=5, recovery_s=1.5)
+RESUMED = Injection(text="Struck.", work=Work.PRODUCE, watched_s=5, recovery_s=1.5)
 NOT_RESUMED = replace(RESUMED, recovery_s=None)
 
 
@@ -49,7 +49,7 @@ def test_audit_faults_are_the_presets_plus_two_node_faults() -> None:
     ],
 )
 def test_a_run_is_judged(
-    baseline: Run, status: int | None, worked_s: float, strike: Strike | None, verdict: AuditVerdict, words: str
+    baseline: Run, status: int | None, worked_s: float, strike: Injection | None, verdict: AuditVerdict, words: str
 ) -> None:
     case = judge(FAULT["killed-leader"], Run(status=status, duration_s=worked_s + 1, worked_s=worked_s, strike=strike), baseline)
     assert case.verdict is verdict and words in case.text

@@ -13,7 +13,7 @@ Identities = tuple[tuple[str, str], ...]
 """The (scheme, id) pairs that a connection has authenticated as."""
 
 
-class ZkRefusal(Exception):
+class ZkRejected(Exception):
     """Raised to fail an operation with a ZooKeeper error code."""
 
     def __init__(self, code: ZkCode) -> None:
@@ -39,7 +39,7 @@ def is_allowed(acls: Acls, permissions: int, identities: Identities) -> bool:
 
 def authorize(acls: Acls, permissions: int, identities: Identities) -> None:
     if not is_allowed(acls, permissions, identities):
-        raise ZkRefusal(ZkCode.NO_AUTH)
+        raise ZkRejected(ZkCode.NO_AUTH)
 
 
 def stored_acls(given: Acls, identities: Identities) -> Acls:
@@ -53,9 +53,9 @@ def stored_acls(given: Acls, identities: Identities) -> Acls:
         elif (acl.scheme, acl.id) == ("world", "anyone") or (acl.scheme == "digest" and acl.id.rstrip(":").count(":") == 1):
             stored.append(acl)
         else:
-            raise ZkRefusal(ZkCode.INVALID_ACL)
+            raise ZkRejected(ZkCode.INVALID_ACL)
     if not stored:
-        raise ZkRefusal(ZkCode.INVALID_ACL)
+        raise ZkRejected(ZkCode.INVALID_ACL)
     return tuple(stored)
 
 

@@ -12,7 +12,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from kafkalab.engine.zookeeper.ensemble import wire
-from kafkalab.engine.zookeeper.ensemble.server.access import Acls, Identities, ZkRefusal, authorize, shown_acls, stored_acls
+from kafkalab.engine.zookeeper.ensemble.server.access import Acls, Identities, ZkRejected, authorize, shown_acls, stored_acls
 from kafkalab.engine.zookeeper.ensemble.wire import (
     OPEN_ACL,
     JuteReader,
@@ -89,17 +89,17 @@ def _wrapped(number: int) -> int:
 
 def _check_path(path: str) -> None:
     if not wire.is_valid_path(path):
-        raise ZkRefusal(ZkCode.BAD_ARGUMENTS)
+        raise ZkRejected(ZkCode.BAD_ARGUMENTS)
 
 
 def _check_version(version: int, expected: int) -> None:
     if expected not in (wire.ANY_VERSION, version):
-        raise ZkRefusal(ZkCode.BAD_VERSION)
+        raise ZkRejected(ZkCode.BAD_VERSION)
 
 
 def _parent_of(path: str) -> str:
     if "/" not in path or "\0" in path:
-        raise ZkRefusal(ZkCode.BAD_ARGUMENTS)
+        raise ZkRejected(ZkCode.BAD_ARGUMENTS)
     return path.rpartition("/")[0] or "/"
 
 
@@ -131,10 +131,10 @@ class DataTree:
         op, path = request.op, request.path
         try:
             if op == OpCode.EXISTS and "\0" in path:
-                raise ZkRefusal(ZkCode.BAD_ARGUMENTS)
+                raise ZkRejected(ZkCode.BAD_ARGUMENTS)
             node = self._find(path)
             authorize(node.acls, wire.MAY_READ | (wire.MAY_ADMIN if op == OpCode.GET_ACL else 0), identities)
-        except ZkRefusal as refusal:
+        except ZkRejected as refusal:
             return ZkReply(op, refusal.code)
         if op == OpCode.GET_ACL:
             return ZkReply(op, acls=shown_acls(node.acls, identities), stat=node.stat)
@@ -152,7 +152,7 @@ class DataTree:
     def _find(self, path: str) -> TreeNode:
         node = self.node_at(path)
         if node is None:
-            raise ZkRefusal(ZkCode.NO_NODE)
+            raise ZkRejected(ZkCode.NO_NODE)
         return node
 
     # --- writing ---------------------------------------------------------------------------------
@@ -165,7 +165,7 @@ class DataTree:
         try:
             for operation in request.operations if is_multi else (request,):
                 results.append(_WRITES[operation.op](self, operation, stamp))
-        except ZkRefusal as refusal:
+        except ZkRejected as refusal:
             for undo in reversed(self._undo):
                 undo()
             if not is_multi:
@@ -187,7 +187,7 @@ class DataTree:
 
     def _create(self, request: ZkRequest, stamp: WriteStamp) -> ZkReply:
         if not 0 <= request.flags <= wire.EPHEMERAL | wire.SEQUENTIAL:
-            raise ZkRefusal(ZkCode.UNIMPLEMENTED if request.flags in _CONTAINER_AND_TTL_FLAGS else ZkCode.BAD_ARGUMENTS)
+            raise ZkRejected(ZkCode.UNIMPLEMENTED if request.flags in _CONTAINER_AND_TTL_FLAGS else ZkCode.BAD_ARGUMENTS)
         parent_path = _parent_of(request.path)
         acls = stored_acls(request.acls, stamp.identities)
         parent = self._find(parent_path)
@@ -195,9 +195,9 @@ class DataTree:
         path = f"{request.path}{parent.creations:010d}" if request.flags & wire.SEQUENTIAL else request.path
         _check_path(path)
         if path in self.nodes:
-            raise ZkRefusal(ZkCode.NODE_EXISTS)
+            raise ZkRejected(ZkCode.NODE_EXISTS)
         if parent.owner:
-            raise ZkRefusal(ZkCode.NO_CHILDREN_FOR_EPHEMERALS)
+            raise ZkRejected(ZkCode.NO_CHILDREN_FOR_EPHEMERALS)
         zxid, owner = stamp.zxid, stamp.session_id if request.flags & wire.EPHEMERAL else 0
         node = TreeNode(request.data, acls, zxid, zxid, zxid, stamp.time_ms, stamp.time_ms, owner)
         self._link(path, node)
@@ -211,12 +211,12 @@ class DataTree:
 
     def _delete(self, request: ZkRequest, stamp: WriteStamp) -> ZkReply:
         if request.path in _BUILT_IN:
-            raise ZkRefusal(ZkCode.BAD_ARGUMENTS)
+            raise ZkRejected(ZkCode.BAD_ARGUMENTS)
         authorize(self._find(_parent_of(request.path)).acls, wire.MAY_DELETE, stamp.identities)
         node = self._find(request.path)
         _check_version(node.version, request.version)
         if node.children:
-            raise ZkRefusal(ZkCode.NOT_EMPTY)
+            raise ZkRejected(ZkCode.NOT_EMPTY)
         self._remove(request.path, stamp)
         return ZkReply(request.op)
 

@@ -1,4 +1,4 @@
-"""Tests for the relay's header, and for the entrance that reads it."""
+"""Tests for the relay's header, and for the relay endpoint that reads it."""
 
 from ipaddress import ip_address
 from unittest.mock import Mock
@@ -6,11 +6,11 @@ from unittest.mock import Mock
 import pytest
 
 from kafkalab.cluster.containers.relay_program import HEALTH_CHECK, End, proxy_header
-from kafkalab.common.endpoints import Entrance
+from kafkalab.common.endpoints import RelayEndpoint
 from kafkalab.engine.server.applications.identification import Identification
 from kafkalab.engine.server.applications.sockets import ClientSocket
-from kafkalab.engine.server.entrance import HEADER_TIMEOUT_MS, HEALTHY, WAITING_MAX, EntrancePort
 from kafkalab.engine.server.relay_header import SIGNATURE, BadHeader, Header, Origin, parse_header
+from kafkalab.engine.server.relay_port import HEADER_TIMEOUT_MS, HEALTHY, WAITING_MAX, RelayPort
 from tests.support.fakes.manual_clock import ManualClock
 
 BILLING = Origin("172.18.0.5", "billing", "shop-billing-1")
@@ -21,7 +21,7 @@ def header_of(origin: Origin) -> bytes:
     return proxy_header(end, end, origin.service, origin.container)
 
 
-def connect(port: EntrancePort, *pieces: bytes) -> Mock:
+def connect(port: RelayPort, *pieces: bytes) -> Mock:
     transport = Mock(**{"is_closing.return_value": False})
     protocol = port.new_protocol()
     protocol.connection_made(transport)
@@ -36,8 +36,8 @@ def clock() -> ManualClock:
 
 
 @pytest.fixture
-def port(clock: ManualClock) -> EntrancePort:
-    return EntrancePort(Entrance("PLAINTEXT", "127.0.0.1", 1, ("kafka", 9092)), Mock(), clock, Mock(), None)
+def port(clock: ManualClock) -> RelayPort:
+    return RelayPort(RelayEndpoint("PLAINTEXT", "127.0.0.1", 1, ("kafka", 9092)), Mock(), clock, Mock(), None)
 
 
 @pytest.mark.parametrize("origin", [BILLING, Origin("fd00::5", "a.b_c"), Origin("172.18.0.5")])
@@ -77,36 +77,36 @@ def test_container_cannot_pass_for_a_local_process(container: str) -> None:
     assert BILLING._replace(container=container).instance == "billing@172.18.0.5"
 
 
-def test_split_header_names_the_connection(port: EntrancePort) -> None:
+def test_split_header_names_the_connection(port: RelayPort) -> None:
     connect(port, header_of(BILLING)[:20], header_of(BILLING)[20:])
     port.accept.assert_called_once_with(BILLING)
 
 
-def test_bytes_after_the_header_reach_the_listener(port: EntrancePort) -> None:
+def test_bytes_after_the_header_reach_the_listener(port: RelayPort) -> None:
     connect(port, header_of(BILLING) + b"hello").get_protocol().data_received.assert_called_once_with(b"hello")
 
 
-def test_health_check_is_answered(port: EntrancePort) -> None:
+def test_health_check_is_answered(port: RelayPort) -> None:
     connect(port, HEALTH_CHECK).write.assert_called_once_with(HEALTHY)
 
 
 @pytest.mark.expects_warnings
-def test_client_without_a_header_is_dropped(port: EntrancePort) -> None:
+def test_client_without_a_header_is_dropped(port: RelayPort) -> None:
     assert connect(port, b"\0\0\0\x0a").abort.called
 
 
-def test_only_an_incomplete_header_times_out(port: EntrancePort, clock: ManualClock) -> None:
+def test_only_an_incomplete_header_times_out(port: RelayPort, clock: ManualClock) -> None:
     transports = [connect(port, SIGNATURE), connect(port, header_of(BILLING))]
     clock.advance(HEADER_TIMEOUT_MS)
     assert [transport.abort.called for transport in transports] == [True, False]
 
 
-def test_oldest_waiting_connection_makes_room(port: EntrancePort) -> None:
+def test_oldest_waiting_connection_makes_room(port: RelayPort) -> None:
     transports = [connect(port) for _ in range(WAITING_MAX + 1)]
     assert [transport.abort.called for transport in transports] == [True] + [False] * WAITING_MAX
 
 
-def test_closing_drops_waiting_connections(port: EntrancePort) -> None:
+def test_closing_drops_waiting_connections(port: RelayPort) -> None:
     transport = connect(port)
     port.close()
     assert transport.abort.called

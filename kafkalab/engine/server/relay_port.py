@@ -1,6 +1,6 @@
-"""Serves a listener's entrance: the extra port through which a relay brings in the connections of containers.
+"""Serves a listener's relay endpoint: the extra port through which a relay brings in the connections of containers.
 
-The entrance reads the relay's header and then hands the connection to the listener, which applies its own TLS and SASL settings.
+The relay endpoint reads the relay's header and then hands the connection to the listener, which applies its own TLS and SASL settings.
 """
 
 import asyncio
@@ -8,7 +8,7 @@ import logging
 from collections.abc import Callable
 from typing import Final, cast
 
-from kafkalab.common.endpoints import Entrance
+from kafkalab.common.endpoints import RelayEndpoint
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.server.listener import ListeningPort
 from kafkalab.engine.server.relay_header import BadHeader, Origin, parse_header
@@ -22,24 +22,24 @@ HEALTHY: Final = b"KafkaLab\n"
 """The answer to the relay's health check."""
 
 
-class EntrancePort:
-    """An entrance's listening socket, and the connections that have not sent their header yet.
+class RelayPort:
+    """A relay endpoint's listening socket, and the connections that have not sent their header yet.
 
     :param accept: creates the protocol for a connection whose header has been read.
     """
 
     def __init__(
         self,
-        entrance: Entrance,
+        relay_endpoint: RelayEndpoint,
         loop: asyncio.AbstractEventLoop,
         clock: Clock,
         accept: Callable[[Origin], asyncio.Protocol],
         has_room: Callable[[], bool] | None,
     ) -> None:
-        self.entrance = entrance
+        self.relay_endpoint = relay_endpoint
         self.accept = accept
         self._clock = clock
-        self._port = ListeningPort(loop, clock, f"entrance of {entrance.listener}", self.new_protocol, has_room)
+        self._port = ListeningPort(loop, clock, f"relay endpoint of {relay_endpoint.listener}", self.new_protocol, has_room)
         self._waiting: dict[asyncio.Transport, Timer] = {}
         self._is_closed = False
         self._has_warned = False
@@ -49,7 +49,7 @@ class EntrancePort:
 
         :raises PortBusy: if the address is in use.
         """
-        await self._port.bind(self.entrance.host, self.entrance.port, serve=serve)
+        await self._port.bind(self.relay_endpoint.host, self.relay_endpoint.port, serve=serve)
         if self._is_closed:
             self._port.close()
 
@@ -79,7 +79,9 @@ class EntrancePort:
         """Drop a connection that is not from a relay. Only the first is logged, because clients retry."""
         if not self._has_warned:
             self._has_warned = True
-            log.warning("Port %d is only for the relay of a Compose service. Refused a connection, because %s.", self.entrance.port, error)
+            log.warning(
+                "Port %d is only for the relay of a Compose service. Refused a connection, because %s.", self.relay_endpoint.port, error
+            )
         self._drop(transport)
 
     def _drop(self, transport: asyncio.Transport) -> None:
@@ -95,7 +97,7 @@ class EntrancePort:
 
 
 class _HeaderReader(asyncio.Protocol):
-    def __init__(self, port: EntrancePort) -> None:
+    def __init__(self, port: RelayPort) -> None:
         self._port = port
         self._received = b""
         self._transport: asyncio.Transport
