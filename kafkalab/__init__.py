@@ -1,6 +1,23 @@
-"""KafkaLab runs a real Kafka cluster that you can connect to, inject faults into and observe.
+"""KafkaLab runs a real Kafka cluster that you can connect to, inject faults into and observe. ``__all__`` is the public Python API.
 
-The names in ``__all__`` are the public Python API.
+Start at ``engine`` for Kafka itself, at ``ui`` for the app, and at lab/api.py for the class ``Lab``. Each package imports only those below
+it, and its docstring says where to go on.
+
+cli         The ``kafkalab`` command, and Kafka's own tools
+ui          The desktop app. Each page, such as Flow, is a package in ``ui/features``
+learn       Lessons, puzzles, exercises and their grading
+testing     The pytest plugin, ``exec`` and ``audit``
+runner      Starts, reads and stops the user's programs
+simulator   The whole cluster on a virtual clock
+copy        Copies between clusters
+lab         ``Lab``: a cluster with its registry, control API, Connect client and built-in clients
+registry    The schema registry
+records     Reads, decodes, searches and writes records
+cluster     Plans, starts and breaks a set of nodes, or polls a foreign cluster. Declares the commands and queries
+analysis    From telemetry to statuses, findings and traces
+client      A blocking Kafka client
+engine      Kafka's nodes: the protocol, logs, replication, elections and groups
+common      What knows nothing of Kafka: translations, the mask of secrets, text files, processes, shells, the HTTP server
 """
 
 import importlib

@@ -1,7 +1,7 @@
 # Builds the installers, tests them on Windows, macOS and Ubuntu, and attaches them and the wheels to tagged releases.
 # A tag publishes only if it matches the version and the Linux tests pass. It also publishes the container image and the manual.
 # A platform whose installer fails is left out of the release. To add it later, re-run the failed jobs.
-# "Releasing" in INTERNALS.md lists the repository's settings, and the optional secrets for signing.
+# "Releasing" in packaging/README.md lists the repository's settings, and the optional secrets for signing.
 name: Installers
 
 on:

@@ -1,4 +1,6 @@
-"""Copies topics, records, group offsets and ACLs from one Kafka cluster to another, connecting to both as a regular client."""
+"""Copies topics, records, group offsets and ACLs from one Kafka cluster to another, connecting to both as a regular client. Start at
+running.py.
+"""
 
 from kafkalab.copy.plan import CopyOptions, CopyPlan, CopyProgress
 from kafkalab.copy.planning import plan_copy

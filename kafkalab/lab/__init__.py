@@ -1,1 +1,4 @@
-"""Assembles a complete cluster from the nodes in ``lab``, the control API and the schema registry, in this process or a child process."""
+"""``Lab``: a cluster with its schema registry, control API, Connect client and built-in clients.
+
+Start at api.py. cluster.py adds the HTTP servers to the nodes, and remote_host.py runs all of it in a child process for the app.
+"""

@@ -1,5 +1,6 @@
 """Tests that the examples, links and names in the README and the manual are valid."""
 
+import ast
 import re
 from pathlib import Path
 from typing import Any
@@ -10,6 +11,7 @@ from generators.cli_reference import render_reference
 from generators.reference_tables import TABLES, render_page
 from generators.tutorial import follow_tutorial
 
+import kafkalab
 from kafkalab import Lab
 from kafkalab.cli.main import commands
 from kafkalab.cli.tools.table import TOOLS, load
@@ -18,6 +20,8 @@ from kafkalab.common.manual_pages import MOVED_PAGES, MOVED_SECTIONS, current_pl
 ROOT = Path(__file__).parents[2]
 MANUAL = ROOT / "resources" / "manual"
 PROJECT_PAGES = {name: (ROOT / name).read_text(encoding="utf-8") for name in ("README.md", "CONTRIBUTING.md", "INTERNALS.md")}
+PACKAGE_PAGES = sorted((ROOT / "kafkalab").glob("*/README.md"))
+CONTRIBUTORS_PAGES = [*PACKAGE_PAGES, ROOT / "packaging/README.md", ROOT / "tests/README.md", ROOT / "tests/stored-formats.md"]
 PAGES = {path.name: path.read_text(encoding="utf-8") for path in sorted(MANUAL.glob("*.md"))}
 SOURCE = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "kafkalab").rglob("*.py"))
 COMMANDS: dict[str, Any] = dict(vars(typer.main.get_command(commands))["commands"])
@@ -243,16 +247,35 @@ def test_index_uses_the_page_titles() -> None:
 def test_targets_of_make_that_are_named_exist() -> None:
     targets = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(encoding="utf-8"), re.MULTILINE))
     others = [ROOT / name for name in ("README.md", "CONTRIBUTING.md", "tests/benchmarks/README.md", "tests/conformance/README.md")]
-    for page in (*others, *MANUAL.glob("*.md")):
+    for page in (*others, *CONTRIBUTORS_PAGES, *MANUAL.glob("*.md")):
         assert set(re.findall(r"(?:^|`)make ([a-z-]+)", page.read_text(encoding="utf-8"), re.MULTILINE)) <= targets, page
 
 
 def test_modules_that_are_named_exist() -> None:
-    subsystems, _, recipes = PROJECT_PAGES["INTERNALS.md"].partition("\n## Recipes\n")
-    named = set(re.findall(r"`([a-z_/]+\.py)`", PAGES["architecture.md"] + subsystems))
-    assert named
-    paths = [ROOT / name if name.startswith("tests/") else ROOT / "kafkalab" / name for name in named]
-    assert [path for path in paths if not path.exists()] == []
-    # The recipes also name tests and generators, some of them without their directory.
+    # Some tests and generators are named without their directory.
     paths = "\n".join(path.as_posix() for top in ("kafkalab", "packaging", "tests") for path in (ROOT / top).rglob("*.py"))
-    assert [name for name in re.findall(r"`([a-z_/]+\.py)`", recipes) if f"/{name}" not in paths] == []
+    for page in (*CONTRIBUTORS_PAGES, ROOT / "INTERNALS.md", ROOT / "CONTRIBUTING.md"):
+        named = re.findall(r"`([a-z_/]+\.py)`", page.read_text(encoding="utf-8"))
+        assert [name for name in named if f"/{name}" not in paths] == [], page
+
+
+@pytest.mark.parametrize("page", CONTRIBUTORS_PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
+def test_links_for_contributors_resolve(page: Path) -> None:
+    for target in re.findall(r"\]\(([^)#:]+)[)#]", page.read_text(encoding="utf-8")):
+        assert (page.parent / target).exists(), target
+
+
+def test_every_package_says_where_to_start_and_names_files_that_exist() -> None:
+    for path in (ROOT / "kafkalab").rglob("__init__.py"):
+        if "injected" in path.parts:
+            continue
+        docstring = " ".join(ast.get_docstring(ast.parse(path.read_text(encoding="utf-8"))).split())
+        assert re.search(r"[Ss]tart (at|in|with) ", docstring), path
+        for name in re.findall(r"[Ss]tart at ([\w/]+\.py)", docstring):
+            assert (path.parent / name).exists(), path
+
+
+def test_the_maps_list_every_package() -> None:
+    packages = {path.parent.name for path in (ROOT / "kafkalab").glob("*/__init__.py")}
+    for text in (kafkalab.__doc__, PROJECT_PAGES["INTERNALS.md"], PAGES["architecture.md"]):
+        assert set(re.findall(r"^ *([a-z]+) {2,}\S", text, re.MULTILINE)) == packages

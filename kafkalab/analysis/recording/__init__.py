@@ -1,1 +1,1 @@
-"""Records a cluster's timestamped telemetry and requests, in memory or in a file."""
+"""Records a cluster's timestamped telemetry and requests, in memory or in a file. Start at recorder.py."""

@@ -1,1 +1,1 @@
-"""Decodes, filters, correlates and exports captured requests."""
+"""Decodes, filters, correlates and exports captured requests. Start at row.py."""

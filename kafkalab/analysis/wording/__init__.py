@@ -1,4 +1,4 @@
-"""Formats events as text, for both the UI's timeline and the log.
+"""Formats events as text, for both the UI's timeline and the log. Start at partitions.py.
 
 To support a new event class, add a function and a ``WORDINGS`` entry to a module in this package. The event is then logged and shown as a
 plain timeline row. To customize that row's icon, severity or link, also add a function that builds the row in ``ui/model/timeline``.

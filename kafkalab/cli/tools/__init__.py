@@ -1,4 +1,5 @@
 """Reimplementations of Apache Kafka's command line tools, with the same flags, output and exit status. They work with any Kafka cluster.
+Start at launch.py.
 
 ``table`` lists the tools, ``launch`` runs a tool, and ``frame`` is their shared framework. Each tool's module defines a ``COMMAND``.
 

@@ -1,1 +1,1 @@
-"""The commands that change a running cluster."""
+"""The commands that change a running cluster. Start at cluster.py."""

@@ -1,1 +1,1 @@
-"""Translates the configuration of Kafka containers (variables, env files and Compose files) into cluster options."""
+"""Translates the configuration of Kafka containers (variables, env files and Compose files) into cluster options. Start at variables.py."""

@@ -1,1 +1,1 @@
-"""Inspects the data directory of a stopped cluster."""
+"""Inspects the data directory of a stopped cluster. Start at own_files.py."""

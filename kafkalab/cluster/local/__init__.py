@@ -1,1 +1,1 @@
-"""Runs the nodes of a cluster on this machine."""
+"""Runs the nodes of a cluster on this machine. Start at cluster.py."""

@@ -1,1 +1,1 @@
-"""Plans node ids, listeners, ports and configs before startup."""
+"""Plans node ids, listeners, ports and configs before startup. Start at layout.py."""

@@ -1,1 +1,1 @@
-"""Process utilities: RPC to child processes, signals, logging and garbage collector tuning."""
+"""Calls and telemetry between KafkaLab's own processes. Start at child_process.py. The other end is parent_link.py."""

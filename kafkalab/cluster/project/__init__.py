@@ -1,1 +1,1 @@
-"""Projects whose services are listed in a Procfile."""
+"""Projects whose services are listed in a Procfile. Start at procfile.py."""

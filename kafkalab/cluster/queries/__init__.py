@@ -1,1 +1,1 @@
-"""Queries that read data from a running cluster."""
+"""Queries that read data from a running cluster. Start at state.py."""

@@ -1,1 +1,1 @@
-"""The cluster's side of the programs that KafkaLab runs: their reports, output and source files."""
+"""The cluster's side of the programs that KafkaLab runs: their reports, output and source files. Start at book.py."""

@@ -1,1 +1,1 @@
-"""Runs a single node from its own properties file, as Kafka's start scripts do."""
+"""Runs a single node from its own properties file, as Kafka's start scripts do. Start at node.py."""

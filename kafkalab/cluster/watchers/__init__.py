@@ -1,1 +1,3 @@
-"""Components that process a cluster's telemetry to diagnose client problems, track record delivery and update the event log."""
+"""Components that process a cluster's telemetry to diagnose client problems, track record delivery and update the event log. Start at
+findings.py.
+"""

@@ -1,1 +1,1 @@
-"""Fault injection for disks, network links and requests."""
+"""Fault injection for disks, network links and requests. Start at rule_book.py."""

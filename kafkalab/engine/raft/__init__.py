@@ -1,4 +1,4 @@
-"""The metadata quorum: Kafka's Raft (KRaft), with static and dynamic voters."""
+"""The metadata quorum: Kafka's Raft (KRaft), with static and dynamic voters. Start at node.py."""
 
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.listener import CommittedBatch, CommittedSnapshot, RaftListener

@@ -1,1 +1,1 @@
-"""Builds keys, certificates and TLS contexts from Kafka's ``ssl.*`` configs."""
+"""Builds keys, certificates and TLS contexts from Kafka's ``ssl.*`` configs. Start at contexts.py."""

@@ -1,1 +1,1 @@
-"""ZooKeeper mode: the ensemble, Kafka's znodes, ZooKeeper-based brokers, and the migration to KRaft."""
+"""ZooKeeper mode: the ensemble, Kafka's znodes, ZooKeeper-based brokers, and the migration to KRaft. Start at broker/store.py."""

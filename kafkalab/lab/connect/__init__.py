@@ -1,1 +1,1 @@
-"""Client-side access to Kafka Connect through a worker group's internal topics and REST API. Does not import Qt."""
+"""Client-side access to Kafka Connect through a worker group's internal topics and REST API. Does not import Qt. Start at watcher.py."""

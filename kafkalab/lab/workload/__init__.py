@@ -1,1 +1,1 @@
-"""Generates test traffic with an ordinary Kafka client."""
+"""Generates test traffic with an ordinary Kafka client. Start at traffic.py."""

@@ -1,1 +1,3 @@
-"""Programming exercises: their files, a learner's folder, and the results of a check. :mod:`kafkalab.learn.grading` runs the checks."""
+"""Programming exercises: their files, a learner's folder, and the results of a check. :mod:`kafkalab.learn.grading` runs the checks. Start
+at exercise.py.
+"""

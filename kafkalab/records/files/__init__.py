@@ -1,1 +1,1 @@
-"""Exports and imports records as JSON Lines and CSV files."""
+"""Exports and imports records as JSON Lines and CSV files. Start at importing.py."""

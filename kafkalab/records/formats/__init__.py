@@ -1,4 +1,4 @@
-"""Encodes and decodes keys and values. Supports text, JSON, integers, hex and schema-based formats."""
+"""Encodes and decodes keys and values. Supports text, JSON, integers, hex and schema-based formats. Start at base.py."""
 
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind, RegistryAddress, automatic
 from kafkalab.records.formats.opening import decode_or_guess, open_format

@@ -1,1 +1,1 @@
-"""Builds records from user input and templates, and produces them to a topic."""
+"""Builds records from user input and templates, and produces them to a topic. Start at producer.py."""

@@ -1,4 +1,4 @@
-"""Parses, validates and compares the Avro, Protobuf and JSON schemas that the schema registry stores.
+"""Parses, validates and compares the Avro, Protobuf and JSON schemas that the schema registry stores. Start at parsing.py.
 
 Everything here is thread-safe. Parsing and comparing can take a noticeable time, so do not call them on an event loop.
 """

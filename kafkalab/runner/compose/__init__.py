@@ -1,1 +1,1 @@
-"""Starts and watches a Compose project through the ``docker`` command, and reports its containers as runs."""
+"""Starts and watches a Compose project through the ``docker`` command, and reports its containers as runs. Start at up.py."""

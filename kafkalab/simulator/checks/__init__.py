@@ -1,1 +1,1 @@
-"""The invariants and client histories that a simulation checks."""
+"""The invariants and client histories that a simulation checks. Start at invariants.py."""

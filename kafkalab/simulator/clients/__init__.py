@@ -1,4 +1,4 @@
-"""Simulated clients that use the Kafka protocol over the simulated network and record what they observe.
+"""Simulated clients that use the Kafka protocol over the simulated network and record what they observe. Start at producer.py.
 
 Each client runs on its own machine with its own event loop. Like real Kafka clients, they refresh metadata and retry requests in their
 original order until a deadline. If a request gets no response, its outcome is recorded as unknown rather than as failed.

@@ -1,1 +1,1 @@
-"""The simulated cluster and its environment: time, network, disks and machines."""
+"""The simulated cluster and its environment: time, network, disks and machines. Start at world.py."""

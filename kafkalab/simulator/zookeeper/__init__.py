@@ -1,1 +1,1 @@
-"""Simulation of ZooKeeper mode: the ensemble, its clients, faults, migration and invariants."""
+"""Simulation of ZooKeeper mode: the ensemble, its clients, faults, migration and invariants. Start at world.py."""

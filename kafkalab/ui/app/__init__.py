@@ -1,4 +1,4 @@
-"""The desktop app."""
+"""The desktop app. Start at program.py."""
 
 from kafkalab.cluster.saved.library import default_data_dir
 from kafkalab.ui.app.hosts import DeferredReader, RestartableHost

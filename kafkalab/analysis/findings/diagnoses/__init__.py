@@ -1,1 +1,1 @@
-"""The diagnostic checks, grouped by problem area. :mod:`kafkalab.analysis.findings.kinds` lists them all."""
+"""The diagnostic checks, grouped by problem area. :mod:`kafkalab.analysis.findings.kinds` lists them all. Start at stalls.py."""

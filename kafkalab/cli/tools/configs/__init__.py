@@ -1,4 +1,4 @@
-"""``kafka-configs.sh``: declares the options and dispatches by entity type."""
+"""``kafka-configs.sh``: declares the options and dispatches by entity type. Start in this file, and go on to entities.py."""
 
 from typing import Final
 

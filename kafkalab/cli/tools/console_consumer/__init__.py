@@ -1,4 +1,4 @@
-"""``kafka-console-consumer.sh``: consumes records from topics and prints them."""
+"""``kafka-console-consumer.sh``: consumes records from topics and prints them. Start in this file, and go on to formatters.py."""
 
 import random
 import re

@@ -1,4 +1,4 @@
-"""``kafka-console-producer.sh``: writes each line of stdin as a record."""
+"""``kafka-console-producer.sh``: writes each line of stdin as a record. Start in this file, and go on to lines.py."""
 
 import io
 import re

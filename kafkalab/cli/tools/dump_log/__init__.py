@@ -1,4 +1,4 @@
-"""Defines the options for ``kafka-dump-log.sh`` and ``kafkalab dump-log``."""
+"""Defines the options for ``kafka-dump-log.sh`` and ``kafkalab dump-log``. Start in this file, and go on to files.py."""
 
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,1 +1,1 @@
-"""Shared code for the partition, replica and offset tools."""
+"""Shared code for the partition, replica and offset tools. Start at lookups.py."""

@@ -1,4 +1,4 @@
-"""kafka-reassign-partitions.sh: moves replicas between brokers and between log directories."""
+"""kafka-reassign-partitions.sh: moves replicas between brokers and between log directories. Start in this file, and go on to moves.py."""
 
 from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple

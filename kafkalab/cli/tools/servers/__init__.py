@@ -1,1 +1,1 @@
-"""Implementation of ``kafka-server-start.sh`` and ``kafka-server-stop.sh``."""
+"""Implementation of ``kafka-server-start.sh`` and ``kafka-server-stop.sh``. Start at foreground.py."""

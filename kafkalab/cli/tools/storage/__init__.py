@@ -1,4 +1,7 @@
-"""``kafka-storage.sh``: formats and inspects a node's directories. Subcommands import their dependencies lazily, for fast startup."""
+"""``kafka-storage.sh``: formats and inspects a node's directories. Subcommands import their dependencies lazily, for fast startup.
+
+Start in this file, and go on to format.py.
+"""
 
 from pathlib import Path
 from random import SystemRandom

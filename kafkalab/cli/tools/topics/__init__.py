@@ -1,4 +1,4 @@
-"""``kafka-topics.sh``: declares the options and validates their combinations."""
+"""``kafka-topics.sh``: declares the options and validates their combinations. Start in this file, and go on to selection.py."""
 
 from typing import Final
 

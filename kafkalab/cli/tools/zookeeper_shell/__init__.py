@@ -1,5 +1,7 @@
 """``zookeeper-shell.sh``: a ZooKeeper shell that works with any ensemble. Runs a single command given as arguments, or reads commands from
 stdin.
+
+Start in this file, and go on to shell.py.
 """
 
 import sys

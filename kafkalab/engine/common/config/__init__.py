@@ -1,4 +1,4 @@
-"""Broker, topic, group and client metrics configs: definitions, validation and effective values."""
+"""Broker, topic, group and client metrics configs: definitions, validation and effective values. Start at definition.py."""
 
 from kafkalab.engine.common.config.broker_config import BrokerConfig, connection_overrides, definition_of, find_definition, nearest_names
 from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS, RACK_AWARE_SELECTOR, ZOOKEEPER_CONFIGS

@@ -1,4 +1,4 @@
-"""The group coordinator: manages group members, assignments and committed offsets.
+"""The group coordinator: manages group members, assignments and committed offsets. Start at service.py.
 
 Each broker has one :class:`GroupCoordinator`. The UI draws its state diagram from the table in ``states.py``.
 """

@@ -1,1 +1,1 @@
-"""The share coordinator (KIP-932), which stores the delivery state of share groups in ``__share_group_state``."""
+"""The share coordinator (KIP-932), which stores the delivery state of share groups in ``__share_group_state``. Start at service.py."""

@@ -1,4 +1,5 @@
-"""The transaction coordinator. It tracks which producer owns each transactional id, and commits or aborts transactions.
+"""The transaction coordinator. It tracks which producer owns each transactional id, and commits or aborts transactions. Start at
+service.py.
 
 Each broker has one :class:`TransactionCoordinator`. The UI draws the transaction state diagram from the table in ``states.py``.
 """

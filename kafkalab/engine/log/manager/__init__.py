@@ -1,1 +1,1 @@
-"""Manages a broker's logs and log directories."""
+"""Manages a broker's logs and log directories. Start at manager.py."""

@@ -1,1 +1,1 @@
-"""Per-log state for idempotent and transactional producers."""
+"""Per-log state for idempotent and transactional producers. Start at producer_state.py."""

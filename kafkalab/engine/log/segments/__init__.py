@@ -1,1 +1,1 @@
-"""Log segments and their indexes."""
+"""Log segments and their indexes. Start at segment.py."""

@@ -1,1 +1,1 @@
-"""Identifies the application behind each client connection."""
+"""Identifies the application behind each client connection. Start at identification.py."""

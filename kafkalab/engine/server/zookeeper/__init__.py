@@ -1,1 +1,1 @@
-"""The I/O and wiring layer for ZooKeeper mode. A KRaft cluster does not import this package."""
+"""The I/O and wiring layer for ZooKeeper mode. A KRaft cluster does not import this package. Start at node.py."""

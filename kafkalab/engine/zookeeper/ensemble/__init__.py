@@ -1,1 +1,1 @@
-"""The ZooKeeper implementation: wire protocol, client, server and replication."""
+"""The ZooKeeper implementation: wire protocol, client, server and replication. Start at server/server.py."""

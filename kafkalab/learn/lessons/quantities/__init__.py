@@ -1,5 +1,5 @@
 """The cluster metrics and properties that a lesson can use in its conditions and text. They are grouped into modules by subject. See
-resources/manual/writing-lessons.md for the full list.
+resources/manual/writing-lessons.md for the full list. Start at table.py.
 """
 
 from kafkalab.learn.lessons.quantities import (

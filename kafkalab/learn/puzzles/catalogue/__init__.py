@@ -1,4 +1,4 @@
-"""The built-in puzzles. Listing them does not load the engine."""
+"""The built-in puzzles. Listing them does not load the engine. Start at sending.py."""
 
 from typing import Final
 

@@ -1,1 +1,1 @@
-"""The simulated cluster and clients of a puzzle. Only this package loads the engine."""
+"""The simulated cluster and clients of a puzzle. Only this package loads the engine. Start at game.py."""

@@ -1,1 +1,1 @@
-"""The Access view: ACLs and denied requests."""
+"""The Access view: ACLs and denied requests. Start at feature.py."""

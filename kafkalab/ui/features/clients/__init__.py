@@ -1,1 +1,1 @@
-"""The client pages: activity, requests, errors and code samples."""
+"""The client pages: activity, requests, errors and code samples. Start at feature.py."""

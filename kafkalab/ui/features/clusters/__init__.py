@@ -1,1 +1,1 @@
-"""Manages saved and attached clusters, and adds and removes brokers."""
+"""Manages saved and attached clusters, and adds and removes brokers. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The Connect page: workers, connectors, tasks, their history, and the connector config form."""
+"""The Connect page: workers, connectors, tasks, their history, and the connector config form. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The failover view, which shows how leadership changes over time."""
+"""The failover view, which shows how leadership changes over time. Start at feature.py."""

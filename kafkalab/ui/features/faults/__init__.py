@@ -1,1 +1,1 @@
-"""Injects and clears node, network, disk, clock and request faults."""
+"""Injects and clears node, network, disk, clock and request faults. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""Runs the scenarios from ``kafkalab scenario`` in the simulator, and replays their recordings step by step."""
+"""Runs the scenarios from ``kafkalab scenario`` in the simulator, and replays their recordings step by step. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The detail page for a broker or controller."""
+"""The detail page for a broker or controller. Start at feature.py."""

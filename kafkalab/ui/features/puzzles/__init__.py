@@ -1,1 +1,1 @@
-"""The page on which a puzzle is played."""
+"""The page on which a puzzle is played. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The Records view: browse, search and follow the records of a topic."""
+"""The Records view: browse, search and follow the records of a topic. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The Requests page: client requests and broker responses."""
+"""The Requests page: client requests and broker responses. Start at feature.py."""

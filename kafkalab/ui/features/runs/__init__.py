@@ -1,1 +1,1 @@
-"""Runs the user's programs from the app, and follows their log files."""
+"""Runs the user's programs from the app, and follows their log files. Start at feature.py."""

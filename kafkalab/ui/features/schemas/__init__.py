@@ -1,1 +1,1 @@
-"""The Schemas page: subjects, versions, diffs and compatibility checks."""
+"""The Schemas page: subjects, versions, diffs and compatibility checks. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""Editors for topic configs and cluster-wide broker configs."""
+"""Editors for topic configs and cluster-wide broker configs. Start at feature.py."""

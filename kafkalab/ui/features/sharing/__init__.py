@@ -1,1 +1,1 @@
-"""Exports a period of the Flow diagram as a web page."""
+"""Exports a period of the Flow diagram as a web page. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The UI for inspecting a Kafka Streams application."""
+"""The UI for inspecting a Kafka Streams application. Start at tab.py."""

@@ -1,1 +1,1 @@
-"""Makes KafkaLab's commands available in a terminal."""
+"""Makes KafkaLab's commands available in a terminal. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The UI for the demo workload."""
+"""The UI for the demo workload. Start at feature.py."""

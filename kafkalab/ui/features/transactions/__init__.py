@@ -1,1 +1,1 @@
-"""The table of transactions."""
+"""The table of transactions. Start at feature.py."""

@@ -1,1 +1,1 @@
-"""The UI for writing, resending, generating, importing and exporting records."""
+"""The UI for writing, resending, generating, importing and exporting records. Start at feature.py."""

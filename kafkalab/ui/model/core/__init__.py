@@ -1,1 +1,1 @@
-"""The entity classes and value types that are used throughout the UI model."""
+"""The entity classes and value types that are used throughout the UI model. Start at entities.py."""

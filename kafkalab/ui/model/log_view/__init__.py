@@ -1,1 +1,3 @@
-"""The Qt-independent model of the log view. It describes the records to draw for each replica, and the visible offset range."""
+"""The Qt-independent model of the log view. It describes the records to draw for each replica, and the visible offset range. Start at
+scenes.py.
+"""

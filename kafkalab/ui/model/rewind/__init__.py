@@ -1,1 +1,1 @@
-"""Rebuilds the model as it was at an earlier time."""
+"""Rebuilds the model as it was at an earlier time. Start at history.py."""

@@ -1,1 +1,1 @@
-"""The frame of the main window: menus, docks, sidebar, timeline and navigation."""
+"""The frame of the main window: menus, docks, sidebar, timeline and navigation. Start at navigation.py."""

@@ -1,1 +1,1 @@
-"""The inspector, which shows the details of the selected item."""
+"""The inspector, which shows the details of the selected item. Start at inspector.py."""

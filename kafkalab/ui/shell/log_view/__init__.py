@@ -1,1 +1,1 @@
-"""The log view, which is used on both the topic page and the group page."""
+"""The log view, which is used on both the topic page and the group page. Start at panel.py."""

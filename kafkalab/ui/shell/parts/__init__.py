@@ -1,1 +1,1 @@
-"""The main window components that UI features can access through the window context."""
+"""The main window components that UI features can access through the window context. Start at stage.py."""

@@ -1,1 +1,1 @@
-"""The controls for rewinding and replaying."""
+"""The controls for rewinding and replaying. Start at past.py."""

@@ -1,1 +1,1 @@
-"""Services that features share, so that no feature imports another."""
+"""Services that features share, so that no feature imports another. Start at records.py."""

@@ -1,1 +1,1 @@
-"""Painting and input handling for the log view."""
+"""Painting and input handling for the log view. Start at view.py."""

@@ -11,7 +11,7 @@ from kafkalab.analysis.recording.blocks import BlockKind
 from kafkalab.analysis.recording.file import open_recording
 from kafkalab.analysis.recording.frames import encode_frame
 from kafkalab.analysis.telemetry.findings import FindingsKey, QuickFix
-from tests.unit.analysis.recording.samples import blocks_of
+from tests.unit.analysis.recording.samples import TEXT, blocks_of
 
 RELEASED = sorted(Path(__file__).parent.glob("all-classes-*.kafkalab"))
 """One recording per release, with a single frame that contains a sample of every event and gauge."""
@@ -54,5 +54,5 @@ def test_a_released_finding_keeps_its_action(path):
     (frame,) = open_recording(path).frames()
     finding = frame.levels[FindingsKey()].findings[0]
     assert isinstance(finding.action, QuickFix)
-    assert finding.action.command == stored["deed"][1]
+    assert (finding.action.command, len(finding.action.arguments)) == (TEXT, len(stored["deed"][2]))
     assert finding.is_resolved is stored["is_over"]

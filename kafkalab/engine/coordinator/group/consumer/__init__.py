@@ -1,4 +1,4 @@
-"""Groups that use the consumer protocol (KIP-848), in which the coordinator assigns the partitions.
+"""Groups that use the consumer protocol (KIP-848), in which the coordinator assigns the partitions. Start at groups.py.
 
 Members send heartbeats with their subscription and owned partitions. A subscription or topic change increments the *group epoch*. An
 assignor then computes the *target assignment* for that epoch.

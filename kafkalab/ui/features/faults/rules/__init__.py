@@ -1,1 +1,3 @@
-"""The UI for fault injection rules, which act on individual requests. Also shows the requests that a rule has paused (held)."""
+"""The UI for fault injection rules, which act on individual requests. Also shows the requests that a rule has paused (held). Start at
+dialog.py.
+"""
