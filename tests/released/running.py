@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -31,7 +32,9 @@ class Release(NamedTuple):
     not_run: Mapping[str, str]
     """The reason for each test that would hang because of a deliberate difference."""
     replacements: Mapping[str, Mapping[str, str]]
-    """For each test file, the texts that use a former or internal name, and what replaces them."""
+    """For each test file or glob pattern, the texts that use a former or internal name, and what replaces them."""
+    moved: Mapping[str, str]
+    """The current path of each internal module or package that the tests import."""
 
 
 def read_releases() -> dict[str, Release]:
@@ -44,6 +47,7 @@ def read_releases() -> dict[str, Release]:
             release["differences"],
             release["not_run"],
             release["replacements"],
+            release["moved"],
         )
         for version, release in listed["releases"].items()
     }
@@ -57,8 +61,9 @@ def run_tests(release: Release, pytest_arguments: Sequence[str] = (), repository
     with tempfile.TemporaryDirectory(prefix="kafkalab-released-") as name:
         directory = Path(name).resolve()
         _unpack_without_code(release.commit, repository, directory)
-        for file_name, replacements in release.replacements.items():
-            _replace_texts(directory / file_name, replacements)
+        for pattern, replacements in release.replacements.items():
+            _replace_texts(directory, pattern, replacements)
+        _follow_moves(directory, release.moved)
         shutil.copy(differences.__file__, directory / f"{differences.PLUGIN}.py")
         Path(directory, differences.REASONS_FILE).write_text(json.dumps(release._asdict()), encoding="utf-8")
         # Child processes, too, must find the release's tests first, and then the current code.
@@ -68,13 +73,27 @@ def run_tests(release: Release, pytest_arguments: Sequence[str] = (), repository
         return subprocess.run(command, cwd=directory, env=environment, check=False).returncode
 
 
-def _replace_texts(path: Path, replacements: Mapping[str, str]) -> None:
-    text = path.read_text(encoding="utf-8")
+def _replace_texts(directory: Path, pattern: str, replacements: Mapping[str, str]) -> None:
+    texts = {path: path.read_text(encoding="utf-8") for path in directory.glob(pattern)}
     for old, new in replacements.items():
-        if old not in text:
-            raise ValueError(f"The release's {path.name} does not contain {old!r}.")
-        text = text.replace(old, new)
-    path.write_text(text, encoding="utf-8")
+        if not any(old in text for text in texts.values()):
+            raise ValueError(f"The release's {pattern} does not contain {old!r}.")
+        texts = {path: text.replace(old, new) for path, text in texts.items()}
+    for path, text in texts.items():
+        path.write_text(text, encoding="utf-8")
+
+
+def _follow_moves(directory: Path, moved: Mapping[str, str]) -> None:
+    def follow(path: re.Match[str]) -> str:
+        prefixes = [old for old in moved if f"{path[0]}.".startswith(f"{old}.")]
+        if not prefixes:
+            return path[0]
+        longest = max(prefixes, key=len)
+        return moved[longest] + path[0].removeprefix(longest)
+
+    for file in directory.rglob("*.py"):
+        text = file.read_text(encoding="utf-8")
+        file.write_text(re.sub(r"\bkafkalab(?:\.\w+)+", follow, text), encoding="utf-8")
 
 
 def _unpack_without_code(commit: str, repository: Path, directory: Path) -> None:

@@ -37,11 +37,13 @@ def run(tmp_path, monkeypatch):
     code.write_text("KEPT = 1\nCHANGED = 2\n", encoding="utf-8")
     (tmp_path / "test_api.py").unlink()
 
-    def run(*names, not_run=(), commit="HEAD", replacements=()):
+    def run(*names, not_run=(), commit="HEAD", replacements=(), moved=()):
         differences = {f"test_api.py::{name}": "On purpose." for name in names}
         hanging = {f"test_api.py::{name}": "It would hang." for name in not_run}
         return run_tests(
-            Release(commit, ["test_api.py"], differences, hanging, {"test_api.py": dict(replacements)}), ["-ra"], repository=tmp_path
+            Release(commit, ["test_api.py"], differences, hanging, {"test_api.py": dict(replacements)}, dict(moved)),
+            ["-ra"],
+            repository=tmp_path,
         )
 
     return run
@@ -68,6 +70,10 @@ def test_a_test_that_is_not_run_is_reported_with_its_reason(run, capfd):
 
 def test_a_text_is_replaced_before_the_tests_run(run):
     assert run(replacements={"CHANGED == 1": "CHANGED == 2"}) == pytest.ExitCode.OK
+
+
+def test_a_moved_name_is_followed(run):
+    assert run(moved={"kafkalab.CHANGED": "kafkalab.KEPT", "kafkalab.KEP": "kafkalab.ABSENT"}) == pytest.ExitCode.OK
 
 
 def test_a_text_to_replace_must_exist(run):
