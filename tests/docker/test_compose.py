@@ -120,10 +120,18 @@ def test_a_session_leaves_the_projects_data_and_other_services_alone(shop):
     assert shop.in_kafka("kafka-console-consumer", *topic, "--from-beginning", "--max-messages", "1") == "before"
 
 
-def test_the_printed_override_runs_the_project(shop):
+def test_the_printed_override_runs_the_project_and_keeps_its_data(shop):
+    topic = ("--bootstrap-server", "kafka:9092", "--topic", "kept")
+    shop.docker_compose("up", "--detach", "--wait", "kafka")
+    shop.in_kafka("kafka-console-producer", *topic, stdin="before\n")
+    shop.docker_compose("stop", "kafka")
     (shop.directory / "override.yaml").write_text(shop.kafkalab("compose", "override"), encoding="utf-8")
     with running_lab(shop.directory, "cluster", "--headless", ready="READY") as lab:
         shop.docker_compose("-f", "compose.yaml", "-f", "override.yaml", "up", "--detach")
         wait_for(lambda: "order-1" in shop.docker_compose("logs", "billing"), "billing's first record")
         lab.terminate()
         assert lab.wait(WAIT_S) == 0
+    # A down would remove the relay, and with it the link to the anonymous volume.
+    shop.docker_compose("-f", "compose.yaml", "-f", "override.yaml", "stop", "--timeout", "0")
+    shop.docker_compose("up", "--detach", "--wait", "kafka")
+    assert shop.in_kafka("kafka-console-consumer", *topic, "--from-beginning", "--max-messages", "1", "--timeout-ms", "60000") == "before"

@@ -13,15 +13,16 @@ _IMAGE_VOLUMES: Final = (
     ("cp-zookeeper", ("/var/lib/zookeeper/data", "/var/lib/zookeeper/log")),
     ("debezium/zookeeper", ("/zookeeper/data", "/zookeeper/txns")),
     ("debezium/kafka", ("/kafka/data",)),
+    ("wurstmeister/zookeeper:3.4.6", ("/opt/zookeeper-3.4.6/data",)),
     ("wurstmeister/zookeeper", ("/opt/zookeeper-3.4.13/data",)),
     ("wurstmeister/kafka", ("/kafka",)),
-    ("bitnami", ("/bitnami/kafka", "/bitnami/zookeeper")),
+    ("bitnami", ()),
     ("zookeeper", ("/data", "/datalog")),
     ("redpanda", ("/var/lib/redpanda/data",)),
     ("registry", ()),
     ("", ("/var/lib/kafka/data",)),
 )
-"""Where images declare volumes for their data, by a part of the image's name. The first match counts."""
+"""Where images declare volumes for their data, by a part of the image's name. The first match counts. Bitnami's declare none."""
 
 
 class ReplacedData(NamedTuple):
