@@ -84,6 +84,10 @@ class Decoded(NamedTuple):
     is_lossy: bool = False
     """Whether encoding the text again would damage a part of the data, which must therefore be edited as bytes."""
 
+    def is_json_source_of(self, content: bytes | None) -> bool:
+        """Whether ``text`` is a JSON object or array that the content has as it is, perhaps after a schema id."""
+        return isinstance(self.data, dict | list) and content is not None and content.endswith(self.text.encode(errors="replace"))
+
 
 class Format(ABC):
     """Converts a key or value between bytes and text. Thread-safe."""

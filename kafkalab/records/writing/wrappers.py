@@ -14,6 +14,7 @@ from kafkalab.analysis.dead_letters import DeadLetter, Header, Origin, dead_lett
 from kafkalab.analysis.schema_ids import HEADER_NAMES
 from kafkalab.records.decoding import Decoder, compact_json
 from kafkalab.records.formats import FormatKind, guess
+from kafkalab.records.json_sources import SourcedArray, SourcedObject, with_sources
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.writing.value_kinds import UsualValues, ValueKind, kind_of
 
@@ -67,7 +68,9 @@ class Wrapper(NamedTuple):
 
     def _own_headers(self) -> list[Header]:
         given = self.fields.get(_find(self.fields, _HEADERS))
-        texts = given.items() if isinstance(given, dict) else ()
+        if not isinstance(given, dict):
+            return []
+        texts = given.members if isinstance(given, SourcedObject) else given.items()
         return [(name, _utf8(text)) for name, text in texts if isinstance(text, str)]
 
     def _key(self, own_key: bytes | None) -> bytes | None:
@@ -86,6 +89,8 @@ class Wrapper(NamedTuple):
             # This is how Node.js writes bytes in JSON.
             with suppress(TypeError, ValueError):
                 return bytes(content["data"])
+        if isinstance(content, SourcedObject | SourcedArray):
+            return _utf8(content.source)
         if not isinstance(content, str):
             return _utf8(compact_json(content))
         # Hex digits are often valid Base64 too.
@@ -109,6 +114,9 @@ def find_wrapper(record: ListedRecord, decoder: Decoder) -> Wrapper | None:
     certain = _find(fields, _CERTAIN_VALUE)
     if not (field := certain or _find_possible_value(fields)):
         return None
+    if decoded.is_json_source_of(record.value):
+        # The original is a field of the wrapper, or of a whole record in it.
+        fields = with_sources(fields, decoded.text, depth=2)
     facts = list(_facts({name: content for name, content in fields.items() if name != field}))
     if _is_whole_record(inner := fields[field]):
         fields = inner

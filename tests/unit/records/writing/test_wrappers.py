@@ -55,6 +55,19 @@ def test_the_original_keeps_its_digits_and_letters(value):
 
 
 @pytest.mark.parametrize(
+    "wrapper", ['{"payload": ORIGINAL , "error": "x"}', '{"error": "x", "record": {"key": null, "value": ORIGINAL, "offset": 3}}']
+)
+@pytest.mark.parametrize("original", ['{"tag": "a", "tag":"\\u00e9\\/",\n "total": 1E2}', '[ {"tag": 1, "tag": 2} ]'])
+def test_embedded_json_keeps_its_bytes(wrapper, original):
+    assert unwrapped(record(wrapper.replace("ORIGINAL", original))).value == original.encode()
+
+
+def test_a_repeated_header_of_the_original_is_kept():
+    letter = record('{"payload": {}, "error": "x", "headers": {"via": "web", "via": "api"}}')
+    assert unwrapped(letter).headers == (("via", b"web"), ("via", b"api"))
+
+
+@pytest.mark.parametrize(
     "position",
     [
         {"originalTopic": "orders", "originalPartition": 2, "originalOffset": 7},
