@@ -91,6 +91,20 @@ def _with_unique_names(members: list[tuple[str, Any]]) -> dict[str, Any]:
     return found
 
 
+class _AllMembers(dict[str, Any]):
+    """An object whose items include the members that a later one of the same name hides."""
+
+    def __init__(self, members: list[tuple[str, Any]]) -> None:
+        super().__init__(members)
+        self._members = members
+
+    def items(self) -> list[tuple[str, Any]]:  # type: ignore[override]
+        return self._members
+
+    def __len__(self) -> int:
+        return len(self._members)
+
+
 def _integer(spelling: str) -> int | Number:
     return Number(spelling) if spelling == "-0" else int(spelling)
 
@@ -119,6 +133,11 @@ def read_json(text: str, *, allow_nan: bool = True, allow_repeated_names: bool =
     if end < len(text):
         raise JsonError(text, end, _reason("Extra data"))
     return data
+
+
+def read_all_members(text: str) -> Any:
+    """Parse valid JSON for display. Iterating over an object's items, or serializing it, gives every member of a repeated name."""
+    return _read(text, 0, json.JSONDecoder(parse_float=Number, parse_int=_integer, object_pairs_hook=_AllMembers))[0]
 
 
 def read_json_at(text: str, position: int, *, allow_nan: bool = True) -> tuple[Any, int]:

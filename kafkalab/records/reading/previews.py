@@ -9,9 +9,10 @@ from typing import Any, Final
 from kafkalab.analysis.dead_letters import dead_letter_of
 from kafkalab.common.texts import edited, joined
 from kafkalab.records.decoding import Decoder, Side, compact_json
-from kafkalab.records.exact_json import json_beginning, write_json
+from kafkalab.records.exact_json import json_beginning, read_all_members, write_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.base import Decoded
+from kafkalab.records.json_sources import has_repeated_names
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, ShownCell, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import unescaped
@@ -59,10 +60,20 @@ def detail_of(record: ListedRecord, decoder: Decoder) -> Detail:
 
 def json_of(record: ListedRecord, decoder: Decoder) -> str:
     """Return the whole decoded record as a single line of JSON."""
-    key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
+    key = _with_all_members(record, decoder, "key")
+    value = _with_all_members(record, decoder, "value")
     place = {"topic": record.topic, "partition": record.partition, "offset": record.offset, "timestamp": record.timestamp_ms}
     headers = [{"key": name, "value": None if content is None else guess(content).text} for name, content in record.headers]
     return compact_json({**place, "key": key and key.data, "value": value and value.data, "headers": headers})
+
+
+def _with_all_members(record: ListedRecord, decoder: Decoder, side: Side) -> Decoded | None:
+    """Decode a key or value without dropping the members of a JSON object that repeat a name."""
+    decoded = decoder.decode(record, side)
+    content = record.key if side == "key" else record.value
+    if decoded is not None and decoded.is_json_source_of(content) and has_repeated_names(decoded.text):
+        return decoded._replace(data=read_all_members(decoded.text))
+    return decoded
 
 
 def field_names_of(record: ListedRecord, decoder: Decoder) -> list[str]:
@@ -109,7 +120,7 @@ def _line(data: bytes, fold: Callable[[str], str]) -> str:
 
 def content_of(record: ListedRecord, decoder: Decoder, side: Side) -> Content | None:
     """Decode a record's key or value. Return None if the key or value is null."""
-    decoded = decoder.decode(record, side)
+    decoded = _with_all_members(record, decoder, side)
     if decoded is None:
         return None
     content = Content(decoded.label, _problems(decoded), decoded.text[: TEXT_CHARACTERS + 1])

@@ -111,3 +111,13 @@ def test_jmespath_computes_exactly(condition, fitting, other):
 
 def test_the_float_of_a_binary_format_is_compared_by_its_shown_digits():
     assert len(compile_expression("value[?@ == `0.1`]")({"value": [0.1, 0.2]})) == 1
+
+
+@pytest.mark.parametrize("total", ["10", "10.50"])
+def test_a_repeated_name_is_shown_and_copied_each_time(total):
+    value = f'{{"order":{{"tag":"new","tag":"paid"}},"total":{total}}}'
+    record = ListedRecord("t", 0, 0, 0, None, value.encode(), ())
+    assert f'"value":{value}' in json_of(record, Decoder("t"))
+    content = detail_of(record, Decoder("t")).value
+    assert "".join(content.pretty.split()) == value
+    assert [(node.name, node.text) for node in content.tree.children[0].children] == [("tag", '"new"'), ("tag", '"paid"')]
