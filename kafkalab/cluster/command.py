@@ -16,8 +16,8 @@ from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin
 from kafkalab.cluster.arguments import check_types
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.preset_faults import ALIASES as FAULT_ALIASES
-from kafkalab.common.switches import switch_value
-from kafkalab.common.texts import translatable
+from kafkalab.common.switches import SPELLINGS, switch_value
+from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 
 NodeId = Annotated[int, "node"]
@@ -244,7 +244,8 @@ class Command:
                 else:
                     raise ValueError(f"unexpected argument {word!r}")
             except ValueError as e:
-                raise ValueError(translatable("Usage: {usage}; invalid argument {word!r}.").format(usage=self.usage, word=word)) from e
+                text = translatable("Usage: {usage}; invalid argument {word!r}.").format(usage=self.usage, word=word)
+                raise ValueError(joined((text, SPELLINGS), " ") if known is not None and known.kind is Kind.FLAG else text) from e
         if settings is not None and given:
             named[settings.name] = given
         try:

@@ -2,10 +2,13 @@
 
 from typing import Final
 
+from kafkalab.common.texts import translatable
+
 _VALUES: Final = {
     **dict.fromkeys(("true", "yes", "on", "1"), True),
     **dict.fromkeys(("false", "no", "off", "0"), False),
 }
+SPELLINGS: Final = translatable("Use true, yes, on or 1, or false, no, off or 0.")
 
 
 def switch_value(text: str) -> bool | None:

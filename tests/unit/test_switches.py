@@ -1,6 +1,7 @@
 """Tests that every reader of a switch accepts the usual spellings, and rejects the others."""
 
 import json
+import re
 from contextlib import closing
 from urllib.parse import parse_qsl
 
@@ -54,6 +55,13 @@ def test_the_usual_spellings_are_accepted(reader):
 def test_any_other_value_is_rejected(reader, text):
     with pytest.raises((InvalidRequest, RegistryError, UsageError)):
         READERS[reader](text)
+
+
+@pytest.mark.parametrize("reader", ["command", "query", "url"])
+def test_the_error_lists_the_spellings(reader):
+    with pytest.raises(InvalidRequest) as raised:
+        READERS[reader]("N")
+    assert {"true", "yes", "on", "1", "false", "no", "off", "0"} <= set(re.findall(r"\w+", str(raised.value)))
 
 
 def test_no_command_takes_an_unknown_value():

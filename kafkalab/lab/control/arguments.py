@@ -12,7 +12,7 @@ import msgspec
 from kafkalab.cluster.arguments import SHOWN_MAX
 from kafkalab.cluster.command import Command, Kind
 from kafkalab.cluster.queries.serialization import convert_arguments
-from kafkalab.common.switches import switch_value
+from kafkalab.common.switches import SPELLINGS, switch_value
 from kafkalab.common.text_files import as_utf8
 from kafkalab.lab.control.guesses import SIMILARITY_MIN
 from kafkalab.lab.control.operations import OPERATIONS, Operation
@@ -46,15 +46,17 @@ def from_strings(operation: Operation, pairs: Iterable[tuple[str, str]], spell: 
     for name, value in pairs:
         if name in values:
             raise InvalidRequest(f"The argument {spell(name[:SHOWN_MAX])!r} was given more than once.")
-        values[name] = _from_string(operation, name, value)
+        values[name] = _from_string(operation, name, value, spell)
     return _validated(operation, values, spell, strict=False)
 
 
-def _from_string(operation: Operation, name: str, text: str) -> object:
+def _from_string(operation: Operation, name: str, text: str, spell: Spelling) -> object:
     """Convert the values that msgspec would misread or not know. It converts or rejects the others."""
     if name in _raw_names(operation):
         return msgspec.Raw(msgspec.json.encode(text))
-    if name in operation.fields and _is_flag(operation.fields[name]) and (is_on := switch_value(text)) is not None:
+    if name in operation.fields and _is_flag(operation.fields[name]):
+        if (is_on := switch_value(text)) is None:
+            raise InvalidRequest(f"Invalid argument {spell(name)!r} for {spell(operation.name)}: {text[:SHOWN_MAX]!r}. {SPELLINGS}")
         return is_on
     return text
 
