@@ -124,7 +124,7 @@ class _Handlers:
         finally:
             if operation.kind == "commands":
                 self._service.on_command(operation.name)
-        notice = _notice_of(result) or _ignored_user_notice(operation, arguments, result)
+        notice = _notice_of(result) or _ignored_user_notice(operation, arguments, result) or _dry_run_notice(operation, arguments)
         if operation.name == "find_records":
             notice = f"{notice} {unreadable_notice(self._service.cluster.describe(), arguments['topic'])}".strip()
         if notice:
@@ -142,6 +142,11 @@ def _notice_of(result: object) -> str:
     if isinstance(result, ClusterSnapshot):
         return dead_leader_notice(result)
     return result.notice if isinstance(result, RequestPage) else ""
+
+
+def _dry_run_notice(operation: Operation, arguments: dict[str, Any]) -> str:
+    """A dry run has the same result as the real one."""
+    return "This was a dry run, so nothing was deleted or changed." if operation.kind == "commands" and arguments.get("dry_run") else ""
 
 
 def _ignored_user_notice(operation: Operation, arguments: dict[str, Any], result: Any) -> str:

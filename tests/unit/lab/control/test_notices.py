@@ -135,3 +135,12 @@ def test_a_missing_topic_gets_a_suggestion(lab, words):
     printed = ctl_words(lab, *words)
     assert printed.exit_code == 1
     assert printed.stderr.endswith(" Did you mean orders?\n")
+
+
+@pytest.mark.parametrize("words", [["dry-run"], []], ids=["dry", "real"])
+def test_only_a_dry_run_says_that_nothing_was_deleted(words):
+    with Lab(brokers=1, controllers=1, control=True) as lab:
+        variables = {URL_VARIABLE: lab.control_url, TOKEN_VARIABLE: lab.control_token}
+        printed = CliRunner().invoke(commands, ["ctl", "delete-all-records", *words], env=variables)
+    assert printed.exit_code == 0
+    assert ("nothing was deleted" in printed.stderr) == bool(words)
