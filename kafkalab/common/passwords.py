@@ -60,8 +60,10 @@ _ASSIGNMENT: Final = re.compile(r"(?<![\w.-])([\w.-]+)=(?!(?:true|false)(?:,|$))
 _USER_AND_PASSWORD: Final = re.compile(r"[^:]+:(?!\d+$|//)(.+)")
 _ATTACHED_PASSWORD: Final = re.compile(r"-p(?![a-z_=.-]*$|[\d:.=]*$|[a-z-]*=)(.{6,})")
 """As for mysql. It is neither an option such as ``-profile``, nor a port."""
-_PLACEHOLDER: Final = re.compile(r"PASSWORD\]?")
-"""Stands for the user's password in the commands and configs that KafkaLab's own advice shows."""
+_PLACEHOLDER: Final = re.compile(r"…\]?|<Delegation")
+"""Stands for the user's password in the commands and configs that KafkaLab's own advice shows. The usage error of Kafka's
+ACL tool has ``--delegation-token <Delegation Token ID>``.
+"""
 _SCRIPT_OPTIONS: Final = ("-c", "-lc", "/c")
 
 

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from typing import Final, NoReturn
 
-from kafkalab.cli.tools.frame.call import ToolCall
+from kafkalab.cli.tools.frame.call import ToolCall, masked
 from kafkalab.cli.tools.frame.command import ToolCommand
 from kafkalab.cli.tools.frame.default_address import address_for_tool
 from kafkalab.cli.tools.frame.errors import ToolError, UsageError, as_tool_error
@@ -89,7 +89,7 @@ def main(name: str, words: Sequence[str], program: str) -> NoReturn:
         # Ignore a closed pipe, as Java does, so that `kafka-topics.sh --list | grep -q` succeeds under pipefail. Windows reports a closed
         # pipe as EINVAL.
         if not (isinstance(e, BrokenPipeError) or (os.name == "nt" and e.errno == errno.EINVAL and e.filename is None)):
-            sys.stderr.write(f"{program}: {e}\n")
+            sys.stderr.write(f"{program}: {masked(str(e))}\n")
             status = 1
         _drop_unwritable_output()
     gc.freeze()

@@ -236,7 +236,7 @@ class _StreamsGroups(NewerGroupTool):
             self.call.print(f"Deletion of associated internal topics of the streams groups ({quoted(failures)}) was successful.")
         for group in filter(failures.get, failures):
             error = next(iter(failures[group].values()))
-            self.call.print(f"* Internal topics of the streams group '{group}' could not be deleted due to: {error.java_text}")
+            self.call.print(f"* Internal topics of the streams group '{group}' could not be deleted due to: {error.java_text}", style="bad")
             for topic in failures[group]:
                 self.call.print(f"Failed to delete internal topic: {topic}")
         return deleted

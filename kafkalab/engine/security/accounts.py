@@ -63,7 +63,7 @@ class Accounts:
         if name in self._image.delegation_tokens:
             detail = f'{user} is a delegation token, not a user. Add tokenauth="true" to the client\'s sasl.jaas.config.'
         else:
-            command = f"kafka-configs.sh --alter --user NAME --add-config '{mechanism}=[password=PASSWORD]'"
+            command = f"kafka-configs.sh --alter --user NAME --add-config '{mechanism}=[password=…]'"
             detail = f"There is no {mechanism} user {user}. Correct the client's user name, or create the user with {command}."
         return HandshakeError(Reason.UNKNOWN_USER, detail, user=name)
 

@@ -25,7 +25,7 @@ _ESCAPE: Final = re.compile(r"\\(?:(?P<octal>[0-3][0-7]{2}|[0-7]{1,2})|.)", re.D
 _PROPERTY: Final = re.compile(r"\$\{(?:\{.*?(?:\}\}|\Z)|(?P<name>[^}]*+)\}|.*)", re.DOTALL)
 """Matches a reference to a system property. Java leaves ``${{…}}`` and an unclosed reference as they are."""
 _ESCAPES: Final = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
-_EXAMPLE: Final = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="NAME" password="PASSWORD";'
+_EXAMPLE: Final = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="NAME" password="…";'
 
 
 class _Syntax(NamedTuple):

@@ -4,6 +4,7 @@ import json
 import logging
 from base64 import b64encode
 from dataclasses import replace
+from unittest.mock import Mock, patch
 
 import pytest
 import typer
@@ -18,6 +19,9 @@ from kafkalab.analysis.telemetry.runs import OutputLine, OutputPrinted, Run
 from kafkalab.cli.exec import fail
 from kafkalab.cli.exercise_output import CheckPrinter
 from kafkalab.cli.main import commands
+from kafkalab.cli.tools import launch
+from kafkalab.cli.tools.frame.command import ToolCommand, report_exception, report_on_output
+from kafkalab.cli.tools.frame.errors import ToolError, UsageError
 from kafkalab.cluster.data_dir.output_files import keep_output, output_files
 from kafkalab.cluster.watchers.event_log import EventLog
 from kafkalab.common.known_secrets import own_secrets
@@ -35,7 +39,7 @@ from kafkalab.testing.audit import reports as audit_reports
 from kafkalab.testing.report import application_lines
 from tests.unit.analysis.recording.samples import START_MS, content_of, recording_of
 
-# Every part of every secret has "zq" in it.
+# Every part of every secret has "zq" in it, unless it is in LEAKS.
 VARIABLE = "zq-from/the+environment-zq"
 SECRETS = {
     "separators": "login with token=zq1,zq2;zq3&zq4",
@@ -59,6 +63,7 @@ SECRETS = {
     "a user for curl": "curl -u shop:zq:zq https://api",
     "an option": "billing --api-token  -zq,zq",
     "a header": "Authorization: Token zq:zq",
+    "a word that looks like a placeholder": "login with password=PASSWORD",
     "a variable": f"rejected {VARIABLE}",
     "Base64": f"rejected {b64encode(f'shop:{VARIABLE}'.encode()).decode()}",
 }
@@ -73,7 +78,7 @@ ARGUMENTS = [
     ["--user", "shop:zq zq"],
     ["--env", "ALERT_WEBHOOK_URL=https://chat/zq"],
 ]
-LEAKS = ("zq", b64encode(f"shop:{VARIABLE}".encode()).decode()[8:24])
+LEAKS = ("zq", "=PASSWORD", b64encode(f"shop:{VARIABLE}".encode()).decode()[8:24])
 
 
 @pytest.fixture(autouse=True)
@@ -152,6 +157,24 @@ class Places:
             fail("exec", text, 2)
         return self._capsys.readouterr().err
 
+    def tool_error(self, text):
+        return self._failed_tool(ToolError(text, hint=text))
+
+    def tool_error_on_stdout(self, text):
+        return self._failed_tool(ToolError(text), report=report_on_output("topic"))
+
+    def tool_error_as_json(self, text):
+        return self._failed_tool(ToolError(text, hint=text), "--json")
+
+    def tool_usage_error(self, text):
+        return self._failed_tool(UsageError(text))
+
+    def _failed_tool(self, error, *words, report=report_exception):
+        tool = ToolCommand(run=Mock(side_effect=error), report=report, needs_arguments=False, shows_progress=False)
+        with patch.object(launch, "load", return_value=tool):
+            assert launch.run("topics", words) == 1
+        return "".join(self._capsys.readouterr())
+
 
 @pytest.mark.parametrize("place", [name for name in vars(Places) if not name.startswith("_")])
 def test_no_part_of_a_secret_is_shared(places, place):
@@ -199,6 +222,14 @@ def test_ordinary_short_options_are_not_masked(words):
     assert own_secrets().mask(" ".join(words)) == " ".join(words)
 
 
-def test_the_placeholder_in_advice_is_not_masked():
-    for advice in ("--add-config 'SCRAM-SHA-256=[password=PASSWORD]'.", 'required username="NAME" password="PASSWORD";'):
-        assert own_secrets().mask(advice) == advice
+@pytest.mark.parametrize(
+    "advice",
+    [
+        "--add-config 'SCRAM-SHA-256=[password=…]'.",
+        "Write 'SCRAM-SHA-256=[password=…]' or 'SCRAM-SHA-256=[iterations=8192,password=…]'.",
+        'required username="NAME" password="…";',
+        "--group <group> or --delegation-token <Delegation Token ID>",
+    ],
+)
+def test_the_placeholder_in_advice_is_not_masked(advice):
+    assert own_secrets().mask(advice) == advice

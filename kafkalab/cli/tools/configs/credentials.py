@@ -32,7 +32,8 @@ def describe(call: ToolCall, user: str | None) -> None:
             listed = ", ".join(f"{name}=iterations={count}" for name, count in iterations.items())
             call.print(f"{title} are {listed}", {"entity": {"users": result.user}, "scram_iterations": iterations})
         elif result.error_code != Errors.RESOURCE_NOT_FOUND:
-            call.print(f"Error retrieving {title}: ExecutionException: {refusal(result.error_code, result.error_message).java_text}")
+            error = refusal(result.error_code, result.error_message)
+            call.print(f"Error retrieving {title}: ExecutionException: {error.java_text}", style="bad")
 
 
 def alter(call: ToolCall, user: str, changes: Changes) -> None:
@@ -54,7 +55,7 @@ def salted_password(mechanism: str, text: str) -> AlterUserScramCredentialsReque
     match = re.fullmatch(r"(?:iterations=(-?[0-9]{1,18}),)?password=(.*)", text)
     if match is None:
         # Kafka's tool echoes the invalid value, including the password. This tool does not.
-        hint = f"Write {mechanism}=[password=SECRET] or {mechanism}=[iterations=8192,password=SECRET]."
+        hint = f"Write '{mechanism}=[password=…]' or '{mechanism}=[iterations=8192,password=…]'."
         raise ToolError(f"Invalid credential property {mechanism.replace('-', '_')}", hint=hint)
     iterations = _ITERATIONS_MIN if match[1] in (None, "-1") else int(match[1])
     if iterations < _ITERATIONS_MIN:

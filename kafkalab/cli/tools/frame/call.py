@@ -1,12 +1,13 @@
 """A tool invocation: its arguments, output and client.
 
 The output on stdout matches Kafka's tool. With ``--json``, it is one JSON object per line instead. Any additional output goes to stderr.
+Errors and hints often end up in a CI log, so their secrets are masked. Results are not.
 """
 
 import sys
 from collections.abc import Mapping, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.cli.tools.frame.errors import CONFIG_EXCEPTION, ToolError, UsageError
 from kafkalab.cli.tools.frame.options import Arguments
@@ -14,6 +15,9 @@ from kafkalab.cli.tools.frame.terminal import Style, Terminal, printed_name
 
 if TYPE_CHECKING:
     from kafkalab.cli.tools.frame.client import ToolClient
+
+_MASKED_STYLES: Final = ("bad", "hint")
+_ERROR_FIELDS: Final = ("message", "hint", "failure")
 
 
 class ToolCall(Arguments):
@@ -41,6 +45,8 @@ class ToolCall(Arguments):
 
         With ``--json``, ``data`` is printed instead. If there is no ``data`` in that mode, the text goes to stderr.
         """
+        if style in _MASKED_STYLES:
+            text = masked(text)
         if not self.is_json:
             self.terminal.write(sys.stdout, text, style, end)
         elif data is not None:
@@ -58,7 +64,8 @@ class ToolCall(Arguments):
         if self.is_json:
             import json
 
-            self.terminal.write(sys.stdout, json.dumps(data, default=str))
+            errors = {name: masked(text) for name in _ERROR_FIELDS if isinstance(text := data.get(name), str)}
+            self.terminal.write(sys.stdout, json.dumps({**data, **errors}, default=str))
 
     def table(
         self, header: Sequence[str], rows: Sequence[Sequence[object]], *, widths: Sequence[int] = (), separator: str = " ", end: str = ""
@@ -80,7 +87,7 @@ class ToolCall(Arguments):
 
     def warn(self, text: str, *, style: Style | None = "bad") -> None:
         """Print a line to stderr."""
-        self.terminal.write(sys.stderr, text, style)
+        self.terminal.write(sys.stderr, masked(text) if style in _MASKED_STYLES else text, style)
 
     def hint(self, text: str | None) -> None:
         """Print a hint about the cause of a problem or how to fix it. Kafka's tool prints no such hints. Each hint is printed only once."""
@@ -136,6 +143,14 @@ class ToolCall(Arguments):
             return ToolClient(brokers, self.properties, self.hint)
         hint = "The address is empty. Check for an unset shell variable." if "" in (brokers, controllers) else None
         raise UsageError("You must specify either --bootstrap-controller or --bootstrap-server.", hint=hint)
+
+
+def masked(text: str) -> str:
+    """Mask the secrets in an error."""
+    # Imported lazily, because compiling its patterns would slow down every start.
+    from kafkalab.common.known_secrets import own_secrets
+
+    return own_secrets().mask(text)
 
 
 def load_properties(path: str) -> dict[str, str]:

@@ -67,7 +67,7 @@ def test_a_broker_config_on_a_topic_suggests_the_correct_command(cluster: ToolCl
         ("configs $B --alter --broker 2 --add-config log.retention.hours=1", 1, "log.retention.ms=3600000"),
         ("configs $B --alter --broker 2 --add-config retention.ms=1", 0, "For a broker, use log.retention.ms"),
         ("configs $B --alter --user x --add-config SCRAM-SHA-256=[iterations=1000000000,password=hidden]", 1, "maximum is 16384"),
-        ("configs $B --alter --user x --add-config SCRAM-SHA-256=hidden", 1, "[password=SECRET]"),
+        ("configs $B --alter --user x --add-config SCRAM-SHA-256=hidden", 1, "[iterations=8192,password=…]"),
         ("acls $B --add --allow-principal User:x --topic logs-*", 0, "--resource-pattern-type prefixed"),
         ("acls $B --add --allow-principal User:x --topic x --operation Read,Write", 1, "a separate --operation"),
         ("acls $B --remove --force --group none", 0, "No ACL for none matched"),
