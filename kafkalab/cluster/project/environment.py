@@ -4,6 +4,7 @@ import os
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from kafkalab.cluster.project.broker_variables import broker_templates
 from kafkalab.cluster.project.default_ports import FIRST_PORT, PORT_STEP, DefaultPorts
 from kafkalab.cluster.project.dotenv_file import DotenvFile, read_dotenv
 from kafkalab.cluster.project.procfile import Procfile, ProcfileError
@@ -43,8 +44,11 @@ def service_environment(
         environment[PORT] = str(port)
     if find_executable("kafkalab", environment) is None and (commands := commands_directory()) is not None:
         set_path_entries(environment, "PATH", [*path_entries(environment, "PATH"), str(commands)])
-    templates = {variable: value for variable, value in of_file.items() if BOOTSTRAP in value}
-    return ServiceEnvironment(environment, {**templates, **DEFAULT_TEMPLATES})
+    replaced = _replaced_addresses({**inherited, **of_file})
+    # Other lines of the file may refer to a replaced variable.
+    redirected = _read_file(procfile, inherited, port, replaced).variables
+    templates = {variable: value for variable, value in redirected.items() if BOOTSTRAP in value or value != of_file.get(variable)}
+    return ServiceEnvironment(environment, {**templates, **replaced})
 
 
 def environment_notices(procfile: Procfile, inherited: Mapping[str, str] = os.environ, ports: DefaultPorts | None = None) -> list[str]:
@@ -54,8 +58,11 @@ def environment_notices(procfile: Procfile, inherited: Mapping[str, str] = os.en
     :raises ProcfileError: if ``.env`` or ``PORT`` is invalid.
     """
     variables, notices = _read_file(procfile, inherited)
-    text = translatable("{name} in .env is replaced with this cluster's address.")
-    notices += [text.format(name=name) for name, template in DEFAULT_TEMPLATES.items() if variables.get(name, template) != template]
+    for name, template in _replaced_addresses({**inherited, **variables}).items():
+        if variables.get(name, template) != template:
+            notices.append(translatable("{name} in .env is replaced with this cluster's address.").format(name=name))
+        elif name not in variables and name not in DEFAULT_TEMPLATES:
+            notices.append(translatable("{name} in your environment is replaced with this cluster's address.").format(name=name))
     if _users_port({**inherited, **variables}) is None:
         ports = ports or DefaultPorts()
         text = translatable("Port {usual} is in use, so {name} gets PORT={port}.")
@@ -74,13 +81,19 @@ def cluster_port(procfile: Procfile, inherited: Mapping[str, str] = os.environ) 
     return _port(CLUSTER_PORT, text) if text else None
 
 
-def _read_file(procfile: Procfile, inherited: Mapping[str, str], own_port: int | None = None) -> DotenvFile:
+def _replaced_addresses(variables: Mapping[str, str]) -> dict[str, str]:
+    return {**broker_templates(variables), **DEFAULT_TEMPLATES}
+
+
+def _read_file(
+    procfile: Procfile, inherited: Mapping[str, str], own_port: int | None = None, fixed: Mapping[str, str] = DEFAULT_TEMPLATES
+) -> DotenvFile:
     path = procfile.directory / ENV_FILE
     # Some projects call their virtual environment .env.
     if not path.is_file():
         return DotenvFile({}, [])
     try:
-        return read_dotenv(path, inherited, fixed=DEFAULT_TEMPLATES, fallbacks={PORT: "" if own_port is None else str(own_port)})
+        return read_dotenv(path, inherited, fixed=fixed, fallbacks={PORT: "" if own_port is None else str(own_port)})
     except ConfigError as e:
         raise ProcfileError(str(e)) from None
 

@@ -9,6 +9,7 @@ from kafkalab.analysis.remembered import RUNS_MAX
 from kafkalab.cluster.project.default_ports import DefaultPorts
 from kafkalab.cluster.project.environment import cluster_port, environment_notices, service_environment
 from kafkalab.cluster.project.procfile import ProcfileError, Service, read_procfile
+from kafkalab.cluster.runs.environment import ClusterEnvironment
 from kafkalab.common.processes.batch_files import CMD
 
 SHOP = "release: seed\nbilling: python billing.py\nshipping: npm start\n"
@@ -173,6 +174,44 @@ def test_the_address_in_the_file_is_replaced(tmp_path):
     procfile = project(tmp_path, env="KAFKA_BOOTSTRAP_SERVERS=production:9092\nBROKERS=kafka://${KAFKA_BOOTSTRAP_SERVERS}")
     templates = service_environment(procfile, "billing", {}).templates
     assert templates == {"KAFKA_BOOTSTRAP_SERVERS": "{bootstrap}", "BROKERS": "kafka://{bootstrap}"}
+
+
+def variables_of(procfile, inherited):
+    """Return what billing gets on a cluster of two brokers."""
+    environment = service_environment(procfile, "billing", inherited)
+    return environment.inherited | ClusterEnvironment("own:1,own:2", "id", "", {}).with_templates(environment.templates)
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "expected"),
+    [
+        ("SPRING_KAFKA_BOOTSTRAP_SERVERS", "production:9092", "own:1,own:2"),
+        ("spring.kafka.consumer.bootstrap-servers", "production", "own:1,own:2"),
+        ("Kafka__BootstrapServers", "production:9092", "own:1,own:2"),
+        ("BOOTSTRAP_SERVERS", '["production:9092"]', '["own:1"]'),
+        ("SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS", "east:9092, west:9092", "own:1,own:2"),
+        ("KAFKA_BROKER", "[2001:db8::1]:9092", "own:1"),
+        ("KAFKA_URL", "kafka://shop:123@production:9092", "kafka://shop:123@own:1"),
+        ("FAUST_BROKER", "kafka://east;kafka://west", "kafka://own:1;kafka://own:1"),
+        ("KAFKA_HOST", "production.example.com", "own"),
+        ("KAFKA_CONNECT_URL", "connect:8083", "connect:8083"),
+        ("KAFKA_URL", "https://console:8080", "https://console:8080"),
+        ("KAFKA_BROKERS", "3", "3"),
+        ("CELERY_BROKER_URL", "redis://cache:6379", "redis://cache:6379"),
+    ],
+)
+def test_no_variable_sends_a_service_to_other_brokers(tmp_path, name, value, expected):
+    notice_count = int(value != expected)
+    for env, inherited in ((f"{name}='{value}'", {}), ("", {name: value})):
+        procfile = project(tmp_path, env=env)
+        assert variables_of(procfile, inherited)[name] == expected
+        assert [notice.values for notice in environment_notices(procfile, inherited)] == [{"name": name}] * notice_count
+
+
+def test_a_line_that_refers_to_a_replaced_address_follows_it(tmp_path):
+    env = "KAFKA_BROKER=production\nKAFKA_PORT=9093\nEVENTS=${KAFKA_BROKER}:${KAFKA_PORT}\nLINK=https://{host}/orders"
+    variables = variables_of(project(tmp_path, env=env), {})
+    assert (variables["EVENTS"], variables["LINK"]) == ("own:1", "https://{host}/orders")
 
 
 @pytest.mark.parametrize(("env", "count"), [("KAFKA_BOOTSTRAP_SERVERS=production:9092", 1), ("MODE=test", 0)])
