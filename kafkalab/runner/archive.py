@@ -48,7 +48,8 @@ def _encoded(row: SavedRow) -> bytes:
 
 
 class _SeriesWriter:
-    def __init__(self, folder: Path, program: str, series: Series) -> None:
+    def __init__(self, folder: Path, program: str, series: Series, on_loss: Callable[[str], None]) -> None:
+        self._on_loss = on_loss
         self._folder = folder
         self._program = program
         self._series: Final = series
@@ -67,8 +68,11 @@ class _SeriesWriter:
             self._lost_bytes = 0
             self._append_all(waiting)
         except OSError as error:
-            if not self._lost_bytes and is_kept(self._folder):
-                _log.error("the output of %s is not being saved in %s: %s", self._program, self._folder, error.strerror or error)
+            if is_kept(self._folder):
+                reason = error.strerror or str(error)
+                if not self._lost_bytes:
+                    _log.error("the output of %s is not being saved in %s: %s", self._program, self._folder, reason)
+                self._on_loss(reason)
             self._path = None
             self._lost_bytes += sum(map(len, waiting))
 
@@ -136,14 +140,25 @@ def _make_room_for_program(folder: Path) -> None:
 
 
 class OutputArchive:
-    """Keeps one program's output across its starts. It never raises. Call it from one thread at a time."""
+    """Keeps one program's output across its starts. It never raises. Call it from one thread at a time.
 
-    def __init__(self, folder: Path, program: str, secrets: KnownSecrets, clock_s: Callable[[], float] = running_s) -> None:
+    :param on_loss: called with the reason whenever a write fails.
+    """
+
+    def __init__(
+        self,
+        folder: Path,
+        program: str,
+        secrets: KnownSecrets,
+        clock_s: Callable[[], float] = running_s,
+        *,
+        on_loss: Callable[[str], None] = lambda reason: None,
+    ) -> None:
         self._folder = folder
         self._secrets = secrets
         self._clock_s = clock_s
-        self._normal = _SeriesWriter(folder, shortened(program, 500), "normal")
-        self._flood = _SeriesWriter(folder, shortened(program, 500), "flood")
+        self._normal = _SeriesWriter(folder, shortened(program, 500), "normal", on_loss)
+        self._flood = _SeriesWriter(folder, shortened(program, 500), "flood", on_loss)
         self._allowance = float(BURST_BYTES)
         self._refilled_s = clock_s()
         self._is_flooded = False

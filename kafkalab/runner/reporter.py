@@ -78,6 +78,7 @@ class Reporter:
         self._client_pids: tuple[int, ...] = ()
         self._run: Run | None = None
         self._has_uncounted_output = False
+        self._unsaved_output_reason = ""
         self._lines = LineOutbox()
         self._exceptions = ExceptionOutbox(self.note_uncounted)
         self._samples: deque[ReportedSample] = deque(maxlen=SAMPLES_MAX)
@@ -102,6 +103,7 @@ class Reporter:
                 self._enqueue_exceptions(before)
             if before is not None and run.started_ms != before.started_ms:
                 self._has_uncounted_output = False
+                self._unsaved_output_reason = ""
             self._run = run
             self._start_id = start_id
             if before is None or run.state != before.state or run.started_ms != before.started_ms:
@@ -121,6 +123,13 @@ class Reporter:
         with self._lock:
             self._is_due |= not self._has_uncounted_output
             self._has_uncounted_output = True
+            self._lock.notify_all()
+
+    def note_unsaved(self, reason: str) -> None:
+        """Report that some output of the current start could not be saved."""
+        with self._lock:
+            self._is_due |= reason != self._unsaved_output_reason
+            self._unsaved_output_reason = reason
             self._lock.notify_all()
 
     def add_sample(self, sample: ReportedSample) -> None:
@@ -160,6 +169,8 @@ class Reporter:
         self._number += 1
         if self._has_uncounted_output:
             run = replace(run, has_uncounted_output=True)
+        if self._unsaved_output_reason:
+            run = replace(run, unsaved_output_reason=self._unsaved_output_reason)
         lines = self._lines.take(time.monotonic(), is_final=is_final)
         exceptions = tuple(self._exceptions.take())
         report = RunReport(self._runner_id, self._number, run, lines, exceptions, tuple(self._samples), self._finished_request, is_last)

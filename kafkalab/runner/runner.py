@@ -115,7 +115,6 @@ class Runner:
         )
         self._requests: queue.SimpleQueue[RunRequest | None] = queue.SimpleQueue()
         self._secrets = KnownSecrets()
-        self._archive = None if options.output_folder is None else self._open_archive(options.output_folder)
         report_run = marking(report_run, self._secrets)
         self._reporter = Reporter(
             report_run,
@@ -125,6 +124,7 @@ class Runner:
             on_clients=self._note_clients,
             wait_for_news=wait_for_news,
         )
+        self._archive = None if options.output_folder is None else self._open_archive(options.output_folder)
         self._executor = threading.Thread(target=self._execute_requests, name="kafkalab-requests", daemon=True)
         self._executor.start()
 
@@ -247,7 +247,7 @@ class Runner:
 
         # A recording masks the app's own secrets too.
         self._secrets.add_variables(os.environ)
-        return OutputArchive(folder, self.run.name, self._secrets)
+        return OutputArchive(folder, self.run.name, self._secrets, on_loss=self._reporter.note_unsaved)
 
     def _take_output(self, lines: Sequence[OutputLine], exceptions: Sequence[ReportedException]) -> None:
         self._reporter.add_output(lines, exceptions)

@@ -86,6 +86,8 @@ class Run(ByFields):
     """Set if the latest start had to be killed, so that it may not have committed or left its group."""
     has_uncounted_output: bool = False
     """Whether the latest start has printed too fast for all of its exceptions to be counted."""
+    unsaved_output_reason: str = ""
+    """Why some output of the latest start could not be saved, as when the disk is full."""
 
     @property
     def kill_notice(self) -> str:

@@ -77,6 +77,7 @@ def _run(run: Run) -> Run:
         ended_ms=None if run.ended_ms is None else min(max(run.ended_ms, 0.0), _TIME_MS_MAX),
         exit_status=None if run.exit_status is None else _within(run.exit_status, -_INT64_MAX, _INT64_MAX),
         failure=shortened(run.failure),
+        unsaved_output_reason=shortened(run.unsaved_output_reason),
     )
 
 

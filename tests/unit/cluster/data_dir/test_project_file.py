@@ -93,6 +93,7 @@ def test_the_reason_for_a_kill_is_read(tmp_path: Path) -> None:
     (crash,) = read_back(tmp_path, Path(__file__).with_name("project-with-kill-reason.json").read_bytes()).crashes
     assert crash.run.kill_reason == "launcher"
     assert crash.run.has_uncounted_output
+    assert crash.run.unsaved_output_reason == "Disk quota exceeded"
 
 
 def test_how_an_exception_was_handled_is_read(tmp_path: Path) -> None:
