@@ -47,13 +47,15 @@ class Source(IntEnum):
     IDLE_DEAD_LETTERS = auto()
 
 
-Trouble = Literal["registry-down", "start-blocked", "long-rebalance", "open-transaction", "rewind"]
+Trouble = Literal["registry-down", "start-blocked", "long-rebalance", "open-transaction", "rewind", "unsaved-output", "unknown-lag"]
 TROUBLE_RANKS: Final[Mapping[Trouble, Rank]] = {
     "registry-down": Rank.ERROR,
     "start-blocked": Rank.WARNING,
     "long-rebalance": Rank.WARNING,
     "open-transaction": Rank.WARNING,
     "rewind": Rank.WARNING,
+    "unsaved-output": Rank.WARNING,
+    "unknown-lag": Rank.UNCERTAIN,
 }
 LEDGER_RANKS: Final = {"lost": Rank.ERROR, "duplicated": Rank.WARNING, "reordered": Rank.WARNING, "skipped": Rank.WARNING}
 """Unknown delivery outcomes and repeated fetches are left out, because they are normal in Kafka."""

@@ -51,6 +51,13 @@ def hidden_topics(cluster: ClusterModel, group: Group) -> list[str]:
     return sorted(group.assigned_topics - cluster.topics.keys())
 
 
+def are_offsets_denied(cluster: ClusterModel) -> bool:
+    """Whether an attached cluster rejects the request for some group's committed offsets."""
+    if not isinstance(cluster, AttachedModel) or cluster.contact is None:
+        return False
+    return any(api in ("OffsetFetch", "DescribeShareGroupOffsets") for api, _ in cluster.contact.gaps)
+
+
 def missing_data(cluster: ClusterModel) -> list[str]:
     """Return one line for each request that the cluster rejects, with the data that it would provide."""
     if not isinstance(cluster, AttachedModel) or cluster.contact is None:

@@ -347,7 +347,7 @@ class Topic:
     colour: int = -1  # index into the topic colors, assigned in creation order; -1 for internal topics, which use a muted color
     internal: bool = False
     min_insync_replicas: int = 1
-    replication_factor: int = 1
+    replication_factor: int = 1  # -1 if the cluster does not report it
     partitions: dict[int, Partition] = field(default_factory=dict)
     cleanup_policy: tuple[str, ...] = ()  # empty if unknown
     allows_unclean_election: bool = False
@@ -356,6 +356,11 @@ class Topic:
     def link(self) -> Link:
         """A :class:`Link` that identifies this node."""
         return Link.topic(self.name)
+
+    @property
+    def has_known_replicas(self) -> bool:
+        """False if the cluster names only the leaders. The partitions may then have replicas that are not in the model."""
+        return self.replication_factor >= 0
 
     @property
     def is_compacted(self) -> bool:
@@ -511,6 +516,7 @@ class Group:
     lag_history: TimeSeries = field(default_factory=TimeSeries)
     sample_times: Trail = field(default_factory=partial(Trail, "d", HISTORY_POINTS_MAX))
     measured_count: int = 0  # number of partitions whose lag is known; ``lag_history`` covers only those partitions
+    unmeasured_since_ms: float = -1.0  # since when the end of a partition that it reads has been unknown; -1 if all are known
     color_index: int = -1  # index into the group colors; -1 until the group reads a topic
     status: GroupStatus | None = None  # the judgment from its offsets; only on an attached cluster
 

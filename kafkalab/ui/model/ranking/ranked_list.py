@@ -20,6 +20,7 @@ from kafkalab.ui.model.ranking.memory import IncidentMemory
 from kafkalab.ui.model.ranking.of_applications import application_entries
 from kafkalab.ui.model.ranking.of_blockers import blocker_entries
 from kafkalab.ui.model.ranking.of_cluster import OUTAGE, cluster_entries, outage_at
+from kafkalab.ui.model.ranking.of_gaps import unknown_lag_entries, unsaved_output_entries
 from kafkalab.ui.model.ranking.of_group_statuses import resolved_statuses, status_entries
 from kafkalab.ui.model.ranking.of_groups import group_entries
 from kafkalab.ui.model.ranking.of_records import dead_letter_entries, ledger_entries, ledger_entry
@@ -173,6 +174,8 @@ class RankedList:
         yield Source.APPLICATIONS, application_entries(cluster)
         yield Source.GROUPS, status_entries(cluster)
         yield Source.GROUPS, group_entries(cluster)
+        yield Source.GROUPS, unknown_lag_entries(cluster)
+        yield Source.RECORDS, unsaved_output_entries(cluster)
         for entry in dead_letter_entries(cluster, self.memory.resent):
             yield Source.DEAD_LETTERS if _is_growing(cluster, entry) else Source.IDLE_DEAD_LETTERS, [entry]
         yield Source.SKIPS, skip_entries(cluster, self.memory.skips, self.memory.is_skip_dismissed)

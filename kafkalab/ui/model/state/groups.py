@@ -244,6 +244,7 @@ class Groups:
             lag = 0
             lag_ms = 0.0
             measured_count = 0
+            is_unmeasured = False
             group.is_lag_ms_lower_bound = False
             for tp, place in group.partitions.items():
                 watermarks = self._update_watermarks(tp, topics, now_ms)
@@ -252,6 +253,8 @@ class Groups:
                 if watermarks is None:
                     place.sampled = place.committed, -1
                     group.is_lag_ms_lower_bound |= place.committed >= 0
+                    # A topic that is not listed is hidden from this user if it is assigned, and has been deleted otherwise.
+                    is_unmeasured |= place.committed >= 0 if tp.topic in topics else bool(place.member_id)
                     continue
                 if place.first_end_offset < 0:
                     place.first_end_offset = watermarks.last
@@ -263,6 +266,10 @@ class Groups:
                 if place.lag:
                     place.lag_ms = max(now_ms - place.behind_since_ms, 0.0)
                     lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
+            if not is_unmeasured:
+                group.unmeasured_since_ms = -1.0
+            elif group.unmeasured_since_ms < 0:
+                group.unmeasured_since_ms = now_ms
             if group.partitions:
                 if measured_count != group.measured_count:
                     # A partition's lag is unknown until it has a committed offset and a high watermark, at which point the total lag jumps.
