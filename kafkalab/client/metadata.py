@@ -27,7 +27,7 @@ class BrokerMetadata(NamedTuple):
 
 
 class PartitionMetadata(NamedTuple):
-    """A partition's metadata. ``leader`` is -1 if the partition has no leader."""
+    """A partition's metadata. ``leader`` is -1 if the partition has no leader. Azure Event Hubs lists no replicas."""
 
     partition: int
     leader: int
@@ -35,6 +35,16 @@ class PartitionMetadata(NamedTuple):
     replicas: tuple[int, ...]
     isr: tuple[int, ...]
     offline_replicas: tuple[int, ...]
+
+    @property
+    def known_replicas(self) -> tuple[int, ...]:
+        """The replicas, or only the leader if none is listed."""
+        return (self.leader,) if self.leader >= 0 and not self.replicas else self.replicas
+
+    @property
+    def known_isr(self) -> tuple[int, ...]:
+        """The ISR, or only the leader if no replica is listed."""
+        return self.isr if self.replicas else self.known_replicas
 
 
 class TopicMetadata(NamedTuple):
@@ -69,14 +79,14 @@ def read_metadata(response: MetadataResponse) -> ClusterMetadata:
 
 
 def _read_partition(partition: MetadataResponse.Partition) -> PartitionMetadata:
-    replicas = partition.replica_nodes
-    isr = partition.isr_nodes
-    if partition.leader_id >= 0 and not replicas:
-        # Azure Event Hubs names only the leader, which is a replica by definition.
-        replicas = (partition.leader_id,)
-        isr = replicas
-    leader = partition.leader_id
-    return PartitionMetadata(partition.partition_index, leader, partition.leader_epoch, replicas, isr, partition.offline_replicas)
+    return PartitionMetadata(
+        partition.partition_index,
+        partition.leader_id,
+        partition.leader_epoch,
+        partition.replica_nodes,
+        partition.isr_nodes,
+        partition.offline_replicas,
+    )
 
 
 def parse_bootstrap_servers(text: str) -> list[Address]:

@@ -184,7 +184,10 @@ class ConfigPlanner:
         original = topic.replication_factor
         wanted = max(original, int(defaults.configs.get(MIN_ISR) or 1))
         topic.replication_factor = max(defaults.replication_factor, min(wanted, len(self._brokers)))
-        if topic.replication_factor < original:
+        if not original:
+            text = translatable("{topic}: the source does not report its replicas, so the replication factor is {new}.")
+            self._note(topic, text, new=topic.replication_factor)
+        elif topic.replication_factor < original:
             text = translatable("{topic}: the replication factor is lowered from {old} to {new} because the target has too few brokers.")
             self._note(topic, text, old=original, new=topic.replication_factor)
         elif topic.replication_factor > original:

@@ -21,7 +21,8 @@ _ELECTED: Final = {
 def _created(event: ev.TopicCreated, say: Voice) -> Words:
     partitions = say.trn("{n} partition", "{n} partitions", event.partitions)
     replicas = say.trn("{n} replica", "{n} replicas", event.replication_factor)
-    return Words(say.tr("topic {topic} created").format(topic=event.topic), f"{partitions} × {replicas}")
+    size = partitions if event.replication_factor < 0 else f"{partitions} × {replicas}"
+    return Words(say.tr("topic {topic} created").format(topic=event.topic), size)
 
 
 def _creation_failed(event: ev.TopicCreationFailed, say: Voice) -> Words:

@@ -87,7 +87,7 @@ class ReplicaReadings:
         self._led = self._by_leader(self._partitions)
         self._hosted = {node_id: {} for node_id in online}
         for name, partition in self._partitions.items():
-            for node_id in online.intersection(partition.metadata.replicas):
+            for node_id in online.intersection(partition.metadata.known_replicas):
                 self._hosted[node_id].setdefault(name.topic, []).append(name)
             gone = [node_id for node_id in partition.logs if not self._is_hosted(partition, node_id)]
             for node_id in gone:
@@ -118,7 +118,7 @@ class ReplicaReadings:
                 partition.metadata = metadata
 
     def _is_hosted(self, partition: _Partition, node_id: int | None) -> bool:
-        return node_id in self._online and node_id in partition.metadata.replicas
+        return node_id in self._online and node_id in partition.metadata.known_replicas
 
     def _by_leader(self, names: Iterable[TopicPartition]) -> _Placement:
         placement: _Placement = {}
@@ -212,7 +212,7 @@ def _replica_level(partition: _Partition, node_id: int) -> ReplicaLevel:
     log = partition.logs[node_id]
     leads = node_id == partition.metadata.leader and partition.high_watermark >= 0
     end_offset = log.end_offset
-    if end_offset >= 0 and node_id in partition.metadata.isr:
+    if end_offset >= 0 and node_id in partition.metadata.known_isr:
         # The high watermark is read more often, and every replica in the ISR has reached it.
         end_offset = max(end_offset, partition.high_watermark)
     return ReplicaLevel(

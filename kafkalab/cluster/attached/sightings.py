@@ -31,7 +31,7 @@ class Sightings:
         self._voters = voters or self._voters
         brokers = {
             *metadata.brokers,
-            *(node_id for topic in metadata.topics.values() for partition in topic.partitions for node_id in partition.replicas),
+            *(node_id for topic in metadata.topics.values() for partition in topic.partitions for node_id in partition.known_replicas),
         }
         nodes = {}
         for node_id in sorted(brokers.union(self._voters)):

@@ -97,10 +97,11 @@ class TopicReadings:
                 level = self._partition_level(key, partition)
                 self._gauges.set(key, level)
             config = self._configs.get(name, {})
+            lists_replicas = any(partition.replicas for partition in topic.partitions)
             topic_level = lv.TopicLevel(
                 topic_id=uuid_to_text(topic.topic_id) if topic.topic_id else "",
                 partitions=len(topic.partitions),
-                replication_factor=len(level.replicas) - len(level.adding),
+                replication_factor=len(level.replicas) - len(level.adding) if lists_replicas else -1,
                 internal=topic.is_internal,
                 min_insync_replicas=int(config[_MIN_ISR]) if config.get(_MIN_ISR, "").isdecimal() else -1,
                 order=0,
@@ -109,7 +110,7 @@ class TopicReadings:
             self._gauges.set(lv.TopicKey(name), topic_level)
 
     def _partition_level(self, key: lv.PartitionKey, partition: PartitionMetadata) -> lv.PartitionLevel:
-        level = lv.PartitionLevel(partition.leader, partition.leader_epoch, -1, partition.replicas, partition.isr)
+        level = lv.PartitionLevel(partition.leader, partition.leader_epoch, -1, partition.known_replicas, partition.known_isr)
         eligible = self._eligible.get(key)
         if eligible is not None and len(partition.isr) < len(partition.replicas):
             outside_isr = tuple(node_id for node_id in eligible.current if node_id not in partition.isr)

@@ -342,7 +342,7 @@ class TopicLevel(ByFields):
 
     topic_id: str
     partitions: int
-    replication_factor: int
+    replication_factor: int  # -1 if an attached cluster lists no replicas; each partition then has only its leader
     internal: bool
     min_insync_replicas: int
     order: int  # the metadata log offset at which the topic was created; used to sort topics

@@ -49,11 +49,11 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
         shown.badge, shown.badge_tone = "▲ " + tr("{count} under-replicated").format(count=format_count(under)), Tone.WARN
     elif any(part.silent for part in partitions):
         shown.badge, shown.badge_tone = "▲ " + tr("acks=all blocked"), Tone.WARN
-    else:
+    elif topic.has_known_replicas:
         shown.badge, shown.badge_tone = "● " + tr("in sync"), Tone.OK
     shown.facts = [
         Fact(tr("partitions"), format_count(len(partitions))),
-        Fact(tr("replication factor"), str(topic.replication_factor)),
+        Fact(tr("replication factor"), str(topic.replication_factor) if topic.has_known_replicas else tr("not reported")),
         Fact(with_terms("min.insync.replicas"), format_offset(topic.min_insync_replicas)),
         Fact(tr("topic id"), topic.topic_id or UNKNOWN),
         Fact(tr("offsets"), format_count(sum(max(0, part.log_end_offset - part.log_start_offset) for part in partitions))),
@@ -100,8 +100,11 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     if partition.leader_lost_at_ms >= 0:
         facts.append(Fact(tr("leaderless for"), format_span(now_ms - partition.leader_lost_at_ms), tone))
     facts += _election_details(partition)
-    facts.append(Fact(tr("replicas"), ", ".join(map(str, partition.replica_ids))))
-    facts += _isr_details(partition, now_ms, is_starting=model.no_leader is NO_LEADER_YET)
+    if topic.has_known_replicas:
+        facts.append(Fact(tr("replicas"), ", ".join(map(str, partition.replica_ids))))
+        facts += _isr_details(partition, now_ms, is_starting=model.no_leader is NO_LEADER_YET)
+    else:
+        facts.append(Fact(tr("replicas"), tr("not reported")))
     facts += _elr_details(partition)
     facts += [
         Fact(with_terms("min.insync.replicas"), format_offset(topic.min_insync_replicas)),

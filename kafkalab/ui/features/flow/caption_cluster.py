@@ -311,6 +311,8 @@ def healthy(subject: Subject) -> Caption:
     if subject.troubled:
         text = tr("Not every replica of {partitions} is in sync.").format(partitions=subject.name_of(subject.troubled))
         return Caption(CaptionKind.CATCHING_UP, text, Tone.WARN)
+    if not all(topic.has_known_replicas for topic in subject.topics.values()):
+        return Caption(CaptionKind.HEALTHY, tr("Every partition has a leader. The cluster does not report its replicas."))
     if len(subject.topics) == 1:
         state = tr("Every partition of {topic} has a leader (★), and all replicas are in sync.")
         state = state.format(topic=short_name(next(iter(subject.topics))))

@@ -123,6 +123,8 @@ class JourneyBuilder:
             for replica in partition.replicas.values()
             if replica.node_id != leader and replica.log_end_offset > offset and not 0 <= diverges_at(partition, replica) <= offset
         )
+        if (topic := self._cluster.topics.get(partition.topic)) is not None and not topic.has_known_replicas:
+            return Step(step.title, False, (tr("not reported"),))
         if not copies:
             return Step(step.title, False, (tr("not yet") if len(partition.replicas) > 1 else tr("no followers"),))
         # List the brokers that have the record now. They did not necessarily have it when the write was acknowledged, because an

@@ -15,6 +15,8 @@ def why_no_step(cluster: ClusterModel, name: str, step: int, *, is_busy: bool = 
     """
     if (topic := cluster.topics.get(name)) is None:
         return tr("The topic no longer exists.")
+    if not topic.has_known_replicas:
+        return tr("The cluster does not report its replicas.")
     partitions, factor = topic.partitions.values(), topic.replication_factor + step
     if is_busy or any(each.adding or each.removing for each in partitions):
         return tr("Wait until the current reassignment has finished.")

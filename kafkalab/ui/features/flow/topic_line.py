@@ -33,6 +33,10 @@ WIDEST_COUNT: Final = 88
 """A count has room for two digits, so that a click on its button does not move the button."""
 
 
+def _factor_words(factor: int) -> str:
+    return tr("replicas not reported") if factor < 0 else tr("replication factor {count}").format(count=factor)
+
+
 class Count(QWidget):
     """A number in words, and the button that changes it. Its size depends neither on the number nor on whether the button is offered."""
 
@@ -108,7 +112,7 @@ class TopicLine(QWidget):
         self.back = LinkLabel(tr("All topics") + "  ›")
         self.name = label(role="strong")
         self.partitions = Count(lambda count: trn("{n} partition", "{n} partitions", count), "+", tr("Add partition"))
-        self.factor = Count(lambda count: tr("replication factor {count}").format(count=count), "▾", tr("Change the replication factor"))
+        self.factor = Count(_factor_words, "▾", tr("Change the replication factor"))
         self.brokers = Count(lambda count: trn("{n} broker", "{n} brokers", count), "+", tr("Add broker"))
         self.legends = (Legend(main_symbols), Legend(replication_symbols))
         self.full_legend = LinkLabel(tr("Legend") + " ▾")

@@ -31,7 +31,7 @@ def topic_heading(context: WindowContext) -> Heading:
         (tr("compacted, with retention") if "delete" in topic.cleanup_policy else tr("compacted")) if topic.is_compacted else "",
         format_record_rate(rate) if rate else "",
         trn("{n} partition", "{n} partitions", len(topic.partitions)),
-        trn("{n} replica", "{n} replicas", topic.replication_factor),
+        trn("{n} replica", "{n} replicas", topic.replication_factor) if topic.has_known_replicas else tr("replicas not reported"),
         with_terms("min.insync.replicas ") + format_offset(topic.min_insync_replicas),
         topic_size(topic),
     )

@@ -101,7 +101,7 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
     ),
     Column(
         translatable("Replicas"),
-        lambda row: str(row.topic.replication_factor),
+        lambda row: str(row.topic.replication_factor) if row.topic.has_known_replicas else UNKNOWN,
         lambda row: row.topic.replication_factor,
         mono=True,
         width=68,

@@ -128,9 +128,13 @@ def ask_to_delete(context: WindowContext, name: str) -> None:
     records = max(0, count.records) + sum(max(0, partition.log_end_offset - max(0, partition.high_watermark)) for partition in partitions)
     size = sum(replica.size_bytes for partition in partitions for replica in partition.replicas.values())
     readers = sorted(group.group_id for group in context.cluster.groups.values() if any(tp.topic == name for tp in group.partitions))
-    replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
+    if topic.has_known_replicas:
+        replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
+        layout = trn("{n} partition with {replicas}", "{n} partitions with {replicas} each", len(partitions), replicas=replicas)
+    else:
+        layout = trn("{n} partition", "{n} partitions", len(partitions))
     consequences = [
-        trn("{n} partition with {replicas}", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
+        layout,
         ("≤ " if count.is_upper_bound else "")
         + trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
     ]
