@@ -3082,6 +3082,10 @@
       <translation>.env의 {name} 값은 이 클러스터의 주소로 바뀝니다.</translation>
     </message>
     <message>
+      <source>{name} in your environment is replaced with this cluster's address.</source>
+      <translation>환경 변수 {name} 값은 이 클러스터의 주소로 바뀝니다.</translation>
+    </message>
+    <message>
       <source>Port {usual} is in use, so {name} gets PORT={port}.</source>
       <translation>{usual} 포트가 사용 중이므로 {name} 서비스에 PORT={port} 값을 전달합니다.</translation>
     </message>

@@ -427,6 +427,10 @@
       <translation>{topic}: 대상의 기본값을 조회할 수 없습니다. 기본 복제 계수를 {count}(으)로 가정합니다.</translation>
     </message>
     <message>
+      <source>{topic}: the source does not report its replicas, so the replication factor is {new}.</source>
+      <translation>{topic}: 원본 클러스터가 복제본을 보고하지 않으므로 복제 계수는 {new}입니다.</translation>
+    </message>
+    <message>
       <source>{topic}: the replication factor is lowered from {old} to {new} because the target has too few brokers.</source>
       <translation>{topic}: 대상의 브로커가 부족하여 복제 계수를 {old}에서 {new}(으)로 낮춥니다.</translation>
     </message>

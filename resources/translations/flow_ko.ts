@@ -251,6 +251,10 @@
       <translation>{partitions}의 일부 복제본이 동기화되지 않았습니다.</translation>
     </message>
     <message>
+      <source>Every partition has a leader. The cluster does not report its replicas.</source>
+      <translation>모든 파티션에 리더가 있습니다. 이 클러스터는 복제본을 보고하지 않습니다.</translation>
+    </message>
+    <message>
       <source>Every partition of {topic} has a leader (★), and all replicas are in sync.</source>
       <translation>{topic}의 모든 파티션에 리더(★)가 있고 모든 복제본이 동기화되어 있습니다.</translation>
     </message>
@@ -789,6 +793,10 @@
     <message>
       <source>on {node}</source>
       <translation>{node}에</translation>
+    </message>
+    <message>
+      <source>not reported</source>
+      <translation>보고되지 않음</translation>
     </message>
     <message>
       <source>not yet</source>
@@ -1498,6 +1506,10 @@
       <translation>토픽이 더 이상 존재하지 않습니다.</translation>
     </message>
     <message>
+      <source>The cluster does not report its replicas.</source>
+      <translation>이 클러스터는 복제본을 보고하지 않습니다.</translation>
+    </message>
+    <message>
       <source>Wait until the current reassignment has finished.</source>
       <translation>진행 중인 재할당이 끝날 때까지 기다리세요.</translation>
     </message>
@@ -1753,6 +1765,14 @@
   <context>
     <name>kafkalab/ui/features/flow/topic_line.py</name>
     <message>
+      <source>replicas not reported</source>
+      <translation>복제본 보고되지 않음</translation>
+    </message>
+    <message>
+      <source>replication factor {count}</source>
+      <translation>복제 계수 {count}</translation>
+    </message>
+    <message>
       <source>All topics</source>
       <translation>모든 토픽</translation>
     </message>
@@ -1765,10 +1785,6 @@
     <message>
       <source>Add partition</source>
       <translation>파티션 추가</translation>
-    </message>
-    <message>
-      <source>replication factor {count}</source>
-      <translation>복제 계수 {count}</translation>
     </message>
     <message>
       <source>Change the replication factor</source>

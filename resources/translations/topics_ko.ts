@@ -352,6 +352,10 @@
         <numerusform>복제본 {n}개</numerusform>
       </translation>
     </message>
+    <message>
+      <source>replicas not reported</source>
+      <translation>복제본 보고되지 않음</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/topics/leaders.py</name>
@@ -1140,6 +1144,12 @@
       <source>{n} partitions with {replicas} each</source>
       <translation>
         <numerusform>파티션 {n}개, 각각 {replicas}</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">

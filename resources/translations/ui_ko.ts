@@ -1344,6 +1344,10 @@
       <translation>복제 계수</translation>
     </message>
     <message>
+      <source>not reported</source>
+      <translation>보고되지 않음</translation>
+    </message>
+    <message>
       <source>topic id</source>
       <translation>토픽 ID</translation>
     </message>
@@ -4606,6 +4610,37 @@
     <message>
       <source>{application} printed {exception}</source>
       <translation>{application} 예외 출력: {exception}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/ranking/of_gaps.py</name>
+    <message>
+      <source>The lag of {groups} is unknown.</source>
+      <translation>{groups}의 랙을 알 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab has not been able to read where some partitions end.</source>
+      <translation>KafkaLab이 일부 파티션의 끝 오프셋을 읽지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>The lag of some groups is unknown.</source>
+      <translation>일부 그룹의 랙을 알 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>KafkaLab has not been able to read their committed offsets.</source>
+      <translation>KafkaLab이 해당 그룹의 커밋된 오프셋을 읽지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>Some output of {program} could not be saved.</source>
+      <translation>{program}의 출력 일부를 저장하지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Writing it failed: {reason}. The saved output has a gap there.</source>
+      <translation>쓰기에 실패했습니다: {reason}. 저장된 출력에서 이 부분이 누락되었습니다.</translation>
     </message>
   </context>
   <context>
