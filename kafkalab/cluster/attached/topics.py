@@ -157,7 +157,8 @@ def differences(changes: GaugeChanges, at_ms: float) -> Iterator[ev.Event]:
     """Yield events for the changes between two polls. The Kafka protocol does not expose the cause or exact time of a change."""
     seen: dict[str, Any] = {"at_ms": at_ms, "node_id": -1}
     for key, level in changes.new.items():
-        match key, changes.old[key], level:
+        change: tuple[Any, Any, Any] = key, changes.old[key], level
+        match change:
             case lv.TopicKey(topic), None, lv.TopicLevel() as made:
                 yield ev.TopicCreated(**seen, topic=topic, partitions=made.partitions, replication_factor=made.replication_factor)
             case lv.TopicKey(topic), _, None:

@@ -51,11 +51,12 @@ class TopicIds:
             return self._ids
         _, levels, _ = self._reader.drain()
         for key, level in levels.items():
-            match key, level:
-                case TopicKey(name), TopicLevel(internal=False, topic_id=topic_id):
-                    self._ids[name] = topic_id
-                case TopicKey(name), None:
-                    self._ids.pop(name, None)
+            if not isinstance(key, TopicKey):
+                continue
+            if level is None:
+                self._ids.pop(key.topic, None)
+            elif isinstance(level, TopicLevel) and not level.internal:
+                self._ids[key.topic] = level.topic_id
         return self._ids
 
     def _take(self, listed: Mapping[str, str]) -> None:
