@@ -111,6 +111,7 @@ def prepare(name: str, given: Given, command: list[str], env: list[str] | None, 
 
 def check_command(name: str, command: list[str], env: list[str] | None) -> dict[str, str]:
     """Return the environment variable templates. Exit if one is invalid, or if the command does not exist."""
+    from kafkalab.cluster.runs.broker_variables import broker_templates
     from kafkalab.common.processes.executables import find_executable
     from kafkalab.testing.environment import parse_variables
 
@@ -121,7 +122,10 @@ def check_command(name: str, command: list[str], env: list[str] | None) -> dict[
     if find_executable(command[0]) is None and not os.path.exists(command[0]):
         hint = " The command does not run in a shell. Pass each argument separately, or use sh -c or cmd /c." if " " in command[0] else ""
         fail(name, f"Command {command[0]!r} was not found.{hint}", EXIT_NOT_FOUND)
-    return templates
+    inherited = {variable: template for variable, template in broker_templates(os.environ).items() if variable not in templates}
+    for variable in inherited:
+        typer.echo(f"kafkalab {name}: {variable} in your environment is replaced with this cluster's address.", err=True)
+    return inherited | templates
 
 
 def fail(name: str, message: str, status: int) -> NoReturn:

@@ -10,6 +10,7 @@ from pathlib import Path
 from kafkalab.cluster.errors import HostError
 from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import parent_link
+from kafkalab.cluster.runs.broker_variables import broker_templates
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES, without_terminal
 from kafkalab.common.processes.cleanup import Cleanup
 from kafkalab.common.processes.executables import find_executable
@@ -84,7 +85,8 @@ def _running(
     output_folder: str,
 ) -> Iterator[None]:
     def prepare() -> Launch:
-        return _in_directory(directory, cluster.launch_of(command, {**DEFAULT_TEMPLATES, **templates}, without_terminal(inherited)))
+        all_templates = {**broker_templates(inherited), **DEFAULT_TEMPLATES, **templates}
+        return _in_directory(directory, cluster.launch_of(command, all_templates, without_terminal(inherited)))
 
     options = RunOptions(
         name=name,

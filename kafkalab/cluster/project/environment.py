@@ -4,10 +4,10 @@ import os
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from kafkalab.cluster.project.broker_variables import broker_templates
 from kafkalab.cluster.project.default_ports import FIRST_PORT, PORT_STEP, DefaultPorts
 from kafkalab.cluster.project.dotenv_file import DotenvFile, read_dotenv
 from kafkalab.cluster.project.procfile import Procfile, ProcfileError
+from kafkalab.cluster.runs.broker_variables import broker_templates
 from kafkalab.cluster.runs.environment import BOOTSTRAP, DEFAULT_TEMPLATES
 from kafkalab.common.processes.executables import find_executable
 from kafkalab.common.processes.own_commands import commands_directory

@@ -1,6 +1,7 @@
 """Runs an exercise's cases in order, each on a new cluster. The program runs in the current directory."""
 
 import logging
+import os
 import threading
 import time
 from collections.abc import Callable, Mapping
@@ -12,6 +13,7 @@ from typing import Final
 from kafkalab.analysis.recording.file import SUFFIX, is_recording
 from kafkalab.client.errors import ClientError
 from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.runs.broker_variables import broker_templates
 from kafkalab.cluster.runs.environment import DEFAULT_TEMPLATES
 from kafkalab.common.known_secrets import KnownSecrets
 from kafkalab.common.texts import translatable
@@ -139,7 +141,7 @@ class Check:
 
     def _run_program(self, cluster: CommandCluster, seen: Observation, invocation: Invocation, overload: OverloadWatch) -> Failure | None:
         host = cluster.host
-        variables = {**self._variables, **DEFAULT_TEMPLATES, **invocation.variables}
+        variables = {**broker_templates(os.environ), **self._variables, **DEFAULT_TEMPLATES, **invocation.variables}
         values = [record.value for record in seen.inputs]
         feeds = []
         if self._spec.is_service:

@@ -71,6 +71,20 @@ def test_the_command_has_a_cluster_and_leaves_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.integration
+def test_an_inherited_variable_reaches_another_cluster_only_if_it_is_asked_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    names = ["KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAP_SERVERS", "SOURCE_BOOTSTRAP_SERVERS"]
+    for name in names:
+        monkeypatch.setenv(name, "production.invalid:9092")
+    script = f"import os; print(*(os.environ[name] for name in {names}))"
+    with executing(tmp_path, script, "--env", "SOURCE_BOOTSTRAP_SERVERS=staging.invalid:9092") as process:
+        out, err = process.communicate(timeout=WAIT_S)
+    own, spring, source = out.split()
+    assert "invalid" not in own
+    assert (spring, source) == (own, "staging.invalid:9092")
+    assert [name for name in names[1:] if name in err] == ["SPRING_KAFKA_BOOTSTRAP_SERVERS"]
+
+
+@pytest.mark.integration
 @pytest.mark.parametrize(("options", "expected"), [((), "kafkalab exec: no application connected"), (("--quiet",), "")])
 def test_quiet_hides_the_summary(tmp_path: Path, options: tuple[str, ...], expected: str) -> None:
     with executing(tmp_path, "pass", *options) as process:
