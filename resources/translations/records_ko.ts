@@ -1440,6 +1440,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/search/projection.py</name>
+    <message>
+      <source>“{name}” is not a field. Write a path such as value.status, which starts with one of: {names}</source>
+      <translation>“{name}”은(는) 필드가 아닙니다. value.status처럼 다음 중 하나로 시작하는 경로를 입력하세요: {names}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/search/syntax.py</name>
     <message>
       <source>The filter is too long: at most {count} characters are allowed.</source>

@@ -94,6 +94,11 @@ def comparisons(node: Comparison | Junction) -> Iterator[Comparison]:
             yield from comparisons(part)
 
 
+def is_field(text: str) -> bool:
+    """Whether the text could be the left side of a comparison."""
+    return len(text) <= LENGTH_MAX and re.fullmatch(_FIELD, text) is not None
+
+
 def quote(text: str) -> str:
     """Quote a string for use in a filter."""
     return json.dumps(text, ensure_ascii=False)
