@@ -1,5 +1,6 @@
 """Decodes a topic's keys and values, using the chosen formats or Kafka's internal record formats."""
 
+from functools import lru_cache
 from typing import Any, Final, Literal
 
 from kafkalab.analysis.schema_ids import schema_header
@@ -15,7 +16,9 @@ from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECOR
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
 from kafkalab.records import internal_json as record_json
 from kafkalab.records.exact_json import write_json
-from kafkalab.records.formats import Decoded, FormatChoice, FormatKind, decode_or_guess, guess, open_format
+from kafkalab.records.formats import Decoded, Format, FormatChoice, FormatKind, decode_or_guess, guess, open_format
+from kafkalab.records.formats.opening import is_compressed, picker_of
+from kafkalab.records.formats.picking import Picker, wanted_by
 from kafkalab.records.record import ListedRecord, TransactionStatus
 
 Side = Literal["key", "value"]
@@ -43,11 +46,18 @@ class Decoder:
         self._formats = {"key": open_format(key_format), "value": open_format(value_format)}
         self._is_internal = topic == METADATA_TOPIC or topic in _COORDINATOR_RECORDS
 
+    def picker(self, side: Side, paths: frozenset[tuple[str, ...]]) -> Picker | None:
+        """Return a function that decodes only these members of a data record's key or value, or None if the format has no such way."""
+        return None if self._is_internal else _picker(self._formats[side], paths)
+
+    def is_compressed(self, side: Side, content: bytes) -> bool:
+        return is_compressed(self._formats[side], content)
+
     def is_verbatim(self, side: Side) -> bool:
         """Whether the displayed key or value appears verbatim in the record's bytes. If so, a search can scan the bytes without decoding
         them.
 
-        There is one exception: if :meth:`may_be_framed` is true, records in the schema registry wire format must still be decoded.
+        Compressed data must still be decoded. So must data in the schema registry wire format, if :meth:`may_be_framed` is true.
         """
         choice = self._formats[side].choice
         if choice.kind is FormatKind.AUTO:
@@ -82,6 +92,11 @@ class Decoder:
         except (ApiError, DecodeError) as error:
             return guess(content)._replace(problem=translatable("Not a valid Kafka 4.4 record: {reason}").format(reason=error))
         return decode_or_guess(chosen, content, schema_header(record.headers, side))
+
+
+@lru_cache(maxsize=32)
+def _picker(chosen: Format, paths: frozenset[tuple[str, ...]]) -> Picker | None:
+    return picker_of(chosen, wanted_by(paths))
 
 
 def compact_json(data: Any) -> str:

@@ -25,7 +25,7 @@ from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, parse
 from kafkalab.records.search.typos import Typo, find_typo, mentions_field
-from kafkalab.records.search.undecodable import CautiousFilter, is_opaque
+from kafkalab.records.search.undecodable import CautiousFilter
 from kafkalab.records.sources import raise_if_incomplete
 from kafkalab.records.writing.conventions import PARTITIONS_SAMPLED, latest_records
 
@@ -236,7 +236,7 @@ class MatchReader:
     def _check_decodable(self, latest: list[ListedRecord], side: Side) -> None:
         decoded = [content for record in latest if (content := self.decoder.decode(record, side))]
         # Records with a schema id have already been checked one by one.
-        if decoded and all(is_opaque(content) and not content.problem for content in decoded):
+        if decoded and all(content.is_opaque and not content.problem for content in decoded):
             text = translatable("The fields of {field} cannot be searched, because {topic} has binary data without a schema ID.")
             raise FilterError(text.format(field=side, topic=self.logs.topic))
 
@@ -273,7 +273,7 @@ def _check_transactions(node: Comparison | Junction, *, is_negated: bool = False
 
 def _data(record: ListedRecord, side: Side, decoder: Decoder) -> Any:
     decoded = decoder.decode(record, side)
-    if decoded is None or (decoded.choice.kind is FormatKind.HEX and isinstance(decoded.data, str)):
+    if decoded is None or decoded.is_hex:
         return None
     try:
         return decoded.text if decoded.choice.kind is FormatKind.TEXT else read_json(decoded.text, allow_nan=False)

@@ -4406,6 +4406,10 @@
       <translation>레코드 {count:,}개를 찾은 뒤 검색을 중단했습니다. 일치하는 레코드가 더 있습니다. 더 구체적인 값을 추적하거나 필드를 지정하세요.</translation>
     </message>
     <message>
+      <source>Records that may hold the value, but could not be decoded: {count:,}. Only their stored bytes were searched.</source>
+      <translation>값이 들어 있을 수 있지만 디코딩하지 못한 레코드: {count:,}개. 저장된 바이트만 검색했습니다.</translation>
+    </message>
+    <message>
       <source>{number:.0f} ms</source>
       <translation>{number:.0f} ms</translation>
     </message>

@@ -1411,12 +1411,16 @@
       <translation>레코드의 스키마에 {field} 필드가 없습니다. 있는 필드: {names}. 이름이 맞다면 따옴표로 묶으세요: {text}</translation>
     </message>
     <message>
+      <source>No record has a value in the field {name}. If that is text, put it in quotes: {text}</source>
+      <translation>{name} 필드에 값이 있는 레코드가 없습니다. 텍스트라면 따옴표로 묶으세요: {text}</translation>
+    </message>
+    <message>
       <source>{name} was taken as text, which no record has. Write {nearest}, or put the text in quotes: {text}</source>
       <translation>{name} 값을 텍스트로 해석했지만 이 텍스트가 있는 레코드가 없습니다. {nearest} 키워드를 쓰거나 텍스트를 따옴표로 묶으세요: {text}</translation>
     </message>
     <message>
-      <source>A filter cannot compare two fields. If {name} is text, put it in quotes: {text}</source>
-      <translation>필터는 두 필드를 비교할 수 없습니다. {name} 값이 텍스트라면 따옴표로 묶으세요: {text}</translation>
+      <source>{name} was taken as text. A field starts with key, value or headers. If it is text, use quotes: {text}</source>
+      <translation>{name}을(를) 텍스트로 처리했습니다. 필드는 key, value 또는 headers로 시작합니다. 텍스트라면 따옴표로 묶으세요: {text}</translation>
     </message>
     <message>
       <source>{field} is a JSON {type}, which cannot be compared with “{name}”. Did you mean {nearest}? To compare it anyway, use {text}</source>

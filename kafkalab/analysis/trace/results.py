@@ -162,3 +162,5 @@ class Trace(NamedTuple):
     """The number of offsets that were left out because they are before the search's time range. Only the app sets a time range."""
     is_over_budget: bool = False
     """Whether the search stopped because it had fetched as many bytes as it may. Only the app sets a budget."""
+    undecodable: int = 0
+    """The number of records that may hold the value, but could not be decoded or decompressed."""

@@ -97,6 +97,12 @@ def limit_sentence(trace: Trace) -> str:
     return text.format(count=len(trace.records)) if trace.is_truncated else ""
 
 
+def undecodable_sentence(trace: Trace) -> str:
+    """Say how many records a trace could not decode. Empty if there are none."""
+    text = translatable("Records that may hold the value, but could not be decoded: {count:,}. Only their stored bytes were searched.")
+    return text.format(count=trace.undecodable) if trace.undecodable else ""
+
+
 def duration_words(duration_ms: float) -> str:
     if duration_ms < 999.5:
         return translatable("{number:.0f} ms").format(number=duration_ms)
@@ -127,5 +133,5 @@ def trace_lines(trace: Trace) -> list[str]:
         heading, *details = record_lines(record)
         lines += ["", f"+{duration_words(max(0, record.at_ms - records[0].at_ms))}  {heading}", *details]
     longer = f"Only whole values match. Did you mean {' or '.join(trace.longer_values)}?" if trace.longer_values and not records else ""
-    notes = [one_line(note) for note in (limit_sentence(trace), longer, *trace.problems) if note]
+    notes = [one_line(note) for note in (limit_sentence(trace), undecodable_sentence(trace), longer, *trace.problems) if note]
     return [*lines, "", *notes] if notes else lines

@@ -96,7 +96,7 @@ _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
         "is_record_proven": False,
     },
     Run: {"container": "", "previous_exit_status": None, "ran_out_of_memory": False, "kill_reason": "", "has_uncounted_output": False},
-    Trace: {"older_offsets": 0, "is_over_budget": False},
+    Trace: {"older_offsets": 0, "is_over_budget": False, "undecodable": 0},
     TracedException: {"is_record_proven": False},
     TracedReader: {"skip_reason": "", "exception": None, "drop_reason": ""},
     TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},

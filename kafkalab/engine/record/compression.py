@@ -137,8 +137,8 @@ def decompress(codec: int, data: bytes | memoryview, *, bytes_max: int | None = 
         if codec == Codec.LZ4:
             return _decompress_lz4(data, budget)
         if codec == Codec.ZSTD:
-            return _decompress_into(cramjam.zstd.decompress_into, data, budget)
-    except _SizeLimitExceeded:
+            return decompress_within(cramjam.zstd.decompress_into, data, budget)
+    except SizeLimitExceeded:
         raise LargeRecords(codec, budget) from None
     except (cramjam.DecompressionError, zlib.error, _CorruptBlock) as error:
         raise _decompression_error(codec, error) from error
@@ -160,7 +160,7 @@ def decompressed_pieces(codec: int, data: bytes | memoryview) -> Iterator[bytes]
                 raise LargeRecords(codec, STREAMED_BYTES_MAX)
             if piece:
                 yield piece
-    except _SizeLimitExceeded:
+    except SizeLimitExceeded:
         raise LargeRecords(codec, DECOMPRESSED_BYTES_MAX) from None
     except (cramjam.DecompressionError, zlib.error, EOFError, _CorruptBlock) as error:
         raise _decompression_error(codec, error) from error
@@ -192,11 +192,15 @@ class _CorruptBlock(Exception):
     """Raised when this module's own frame parser, rather than a library, finds corrupt data."""
 
 
-class _SizeLimitExceeded(Exception):
+class SizeLimitExceeded(Exception):
     """The result exceeds the size limit."""
 
 
-def _decompress_into(decompress_into: Callable[[Any, bytearray], int], data: bytes | memoryview, budget: int) -> bytes:
+def decompress_within(decompress_into: Callable[[Any, bytearray], int], data: bytes | memoryview, budget: int) -> bytes:
+    """Call one of cramjam's ``decompress_into`` functions.
+
+    :raises SizeLimitExceeded: if the result would exceed ``budget`` bytes.
+    """
     # Start with a buffer of the estimated decompressed size, which is nearly always enough. This avoids allocating a maximum-size buffer
     # for data that turns out to be corrupt.
     guess = max(_GUESS_BYTES_MIN, 16 * len(data))
@@ -208,7 +212,7 @@ def _decompress_into(decompress_into: Callable[[Any, bytearray], int], data: byt
             if _TOO_SMALL not in str(error):
                 raise
             if guess >= budget:
-                raise _SizeLimitExceeded from None
+                raise SizeLimitExceeded from None
             guess *= _GROWTH
         else:
             return bytes(memoryview(output)[:size])
@@ -222,7 +226,7 @@ def _decompress_gzip(data: bytes | memoryview, budget: int) -> bytes:
         part = stream.decompress(rest, budget + 1)
         budget -= len(part)
         if budget < 0:
-            raise _SizeLimitExceeded
+            raise SizeLimitExceeded
         if not stream.eof:
             raise _CorruptBlock("the stream is truncated")
         parts.append(part)
@@ -255,7 +259,7 @@ def _decompress_snappy(data: memoryview, budget: int) -> bytes:
     for part in _snappy_pieces(data, budget):
         budget -= len(part)
         if budget < 0:
-            raise _SizeLimitExceeded
+            raise SizeLimitExceeded
         parts.append(part)
     return parts[0] if len(parts) == 1 else b"".join(parts)
 
@@ -280,7 +284,7 @@ def _snappy_pieces(data: memoryview, block_bytes_max: int) -> Iterator[bytes]:
 def _snappy_block(block: memoryview, budget: int) -> bytes:
     size = cramjam.snappy.decompress_raw_len(block)
     if size > budget:
-        raise _SizeLimitExceeded
+        raise SizeLimitExceeded
     return bytes(cramjam.snappy.decompress_raw(block))
 
 
@@ -306,7 +310,7 @@ def _lz4_blocks(data: memoryview, level: int | None) -> Iterator[bytes]:
 
 def _decompress_lz4(data: bytes | memoryview, budget: int) -> bytes:
     _check_lz4_flags(data)
-    return _decompress_into(cramjam.lz4.decompress_into, data, budget)
+    return decompress_within(cramjam.lz4.decompress_into, data, budget)
 
 
 def _check_lz4_flags(data: bytes | memoryview) -> None:

@@ -19,7 +19,7 @@ from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.files import formulas, spreadsheets
-from kafkalab.records.formats import Format, FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
+from kafkalab.records.formats import Decoded, Format, FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
 from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.writing.producer import NewRecord
 
@@ -123,16 +123,27 @@ def _put(row: Row, part: str, content: bytes | None, chosen: Format | None, head
         row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
     if chosen is not None and (text is None or header or chosen.choice.kind not in (FormatKind.AUTO, FormatKind.TEXT, FormatKind.JSON)):
         decoded = decode_or_guess(chosen, content, header)
-        # Detect data that can be decoded but not re-encoded, such as schemaless Protobuf. The decoder reports the format of such data as
-        # hex.
-        is_read_only = decoded.choice.kind is FormatKind.HEX and not isinstance(decoded.data, str) and not decoded.problem
-        if is_read_only or decoded.choice.kind not in (FormatKind.HEX, FormatKind.TEXT, FormatKind.JSON):
-            try:
-                row[f"{part}_decoded"] = read_json(decoded.text, allow_nan=False)
-            except JsonError:
-                # NaN is not valid JSON, so store the decoded data as a string.
-                row[f"{part}_decoded"] = decoded.text
+        if _adds_meaning(decoded):
+            row[f"{part}_decoded"] = _exported(decoded)
     return row
+
+
+def _adds_meaning(decoded: Decoded) -> bool:
+    """Whether the decoded form tells a reader more than the stored bytes do."""
+    if decoded.choice.kind is FormatKind.HEX:
+        # Data that can be decoded but not re-encoded, such as schemaless Protobuf, also has this format.
+        return not decoded.is_hex and not decoded.problem
+    return bool(decoded.compression) or decoded.choice.kind not in (FormatKind.TEXT, FormatKind.JSON)
+
+
+def _exported(decoded: Decoded) -> Any:
+    if decoded.choice.kind is not FormatKind.TEXT and ("NaN" in decoded.text or "Infinity" in decoded.text):
+        try:
+            read_json(decoded.text, allow_nan=False)
+        except JsonError:
+            # NaN is not valid JSON, so store the decoded data as a string.
+            return decoded.text
+    return decoded.data
 
 
 def _text_of(content: bytes) -> str | None:

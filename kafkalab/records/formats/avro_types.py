@@ -20,6 +20,7 @@ from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, encode_varint, read_varint
 from kafkalab.records.formats import avro_logical
 from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.picking import Wanted
 from kafkalab.records.formats.plain import TEXT
 from kafkalab.records.formats.python_data import native_of
 from kafkalab.records.formats.schema import EXAMPLE_CHARACTERS_MAX, NIL_UUID, brief, brief_json
@@ -38,6 +39,8 @@ work. A limit is needed because the encoder can fill in defaults and try union b
 """
 DEFAULT_BYTES_MAX: Final = 50_000_000
 """A record is rejected if filling in its defaults would add more than this."""
+_LONG_OR_NEGATIVE: Final = 0x81
+"""If a varint's first byte has neither of these bits, its value is half that byte."""
 
 
 class LimitError(Exception):
@@ -63,27 +66,32 @@ class AvroSource(Allowance):
 
     def __init__(self, payload: bytes) -> None:
         super().__init__(SHOWN_CHARACTERS_MIN + SHOWN_CHARACTERS_PER_BYTE * len(payload))
-        self._payload, self._at = payload, 0
+        self.payload = payload
+        self.at = 0
         self.problem = ""
 
     @property
     def is_at_end(self) -> bool:
-        return self._at == len(self._payload)
+        return self.at == len(self.payload)
 
     def long(self) -> int:
-        number, self._at = read_varint(self._payload, self._at, VARLONG_BYTES_MAX)
+        number, self.at = read_varint(self.payload, self.at, VARLONG_BYTES_MAX)
         return number
 
     def size(self) -> int:
+        if not (byte := self.payload[self.at]) & _LONG_OR_NEGATIVE:
+            self.at += 1
+            return byte >> 1
         if (size := self.long()) < 0:
             raise IndexError(size)
         return size
 
     def take(self, size: int) -> bytes:
-        begin, self._at = self._at, self._at + size
-        if self._at > len(self._payload):
+        begin = self.at
+        self.at = end = begin + size
+        if end > len(self.payload):
             raise IndexError(size)
-        return self._payload[begin : self._at]
+        return self.payload[begin:end]
 
     def text(self) -> str:
         content = self.take(self.size())
@@ -146,6 +154,14 @@ class AvroType(ABC):
     @abstractmethod
     def read(self, source: AvroSource) -> Any: ...
 
+    def skip(self, source: AvroSource) -> None:
+        """Step over a value, and reject the same bytes as :meth:`read`. A position past the end may be left for the caller to notice."""
+        self.read(source)
+
+    def pick(self, source: AvroSource, wanted: Wanted) -> Any:
+        """Read a value, of which only some members are needed."""
+        return self.read(source)
+
     @abstractmethod
     def write(self, data: Any, path: str, sink: Sink) -> None:
         """Encode data to the sink. ``path`` is the location to report in a :class:`FormatError`."""
@@ -191,6 +207,9 @@ class _Boolean(_Scalar):
     def read(self, source: AvroSource) -> bool:
         return source.take(1) != b"\0"
 
+    def skip(self, source: AvroSource) -> None:
+        source.at += 1
+
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, bool):
             raise self._mismatch(data, path)
@@ -205,6 +224,15 @@ class _Integer(_Scalar):
 
     def read(self, source: AvroSource) -> int | str:
         return self._shown(source.long())
+
+    def skip(self, source: AvroSource) -> None:
+        payload = source.payload
+        last = source.at
+        while payload[last] >= 0x80:
+            last += 1
+        if last - source.at >= VARLONG_BYTES_MAX:
+            raise IndexError(last)
+        source.at = last + 1
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         number = 0 if isinstance(data, Decimal) and str(data) == "-0" else data
@@ -235,6 +263,9 @@ class _Floating(_Scalar):
     def read(self, source: AvroSource) -> float:
         return self._shown(source.take(self._layout.size))
 
+    def skip(self, source: AvroSource) -> None:
+        source.at += self._layout.size
+
     def write(self, data: Any, path: str, sink: Sink) -> None:
         content = self._pack(data)
         if content is None:
@@ -260,8 +291,10 @@ class _Floating(_Scalar):
 
     def _shown(self, content: bytes) -> float:
         number: float = self._layout.unpack(content)[0]
+        if self.name == "double":
+            return number
         # Find the shortest decimal that encodes to the same four bytes: 0.1, not 0.10000000149.
-        for digits in (6, 7, 8, 9) if self.name == "float" else ():
+        for digits in (6, 7, 8, 9):
             with suppress(OverflowError):
                 if self._layout.pack(short := float(f"{number:.{digits}g}")) == content:
                     return short
@@ -271,6 +304,10 @@ class _Floating(_Scalar):
 class _String(_Scalar):
     def read(self, source: AvroSource) -> str:
         return source.text()
+
+    def skip(self, source: AvroSource) -> None:
+        size = source.size()
+        source.at += size
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, str) or isinstance(native_of(data), bytes):
@@ -322,6 +359,10 @@ class _Binary(_Scalar):
         data = self.shown(source.take(source.size() if self._size is None else self._size))
         source.spend(len(data))
         return data
+
+    def skip(self, source: AvroSource) -> None:
+        size = source.size() if self._size is None else self._size
+        source.at += size
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         (sink.sized if self._size is None else sink.put)(self.stored(data, path, is_default=sink.is_in_default))
@@ -390,6 +431,10 @@ class Array(AvroType):
     def read(self, source: AvroSource) -> list[Any]:
         return [self._items.read(source) for _ in source.items()]
 
+    def skip(self, source: AvroSource) -> None:
+        for _ in source.items():
+            self._items.skip(source)
+
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, list):
             raise self._mismatch(data, path)
@@ -417,6 +462,11 @@ class Map(AvroType):
 
     def read(self, source: AvroSource) -> dict[str, Any]:
         return {source.text(): self._values.read(source) for _ in source.items()}
+
+    def skip(self, source: AvroSource) -> None:
+        for _ in source.items():
+            source.take(source.size())
+            self._values.skip(source)
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
@@ -450,6 +500,23 @@ class AvroRecord(AvroType):
     def read(self, source: AvroSource) -> dict[str, Any]:
         source.spend(self._characters)
         return {name: field.read(source) for name, field in self.fields.items()}
+
+    def skip(self, source: AvroSource) -> None:
+        source.spend(self._characters)
+        for field in self.fields.values():
+            field.skip(source)
+
+    def pick(self, source: AvroSource, wanted: Wanted) -> dict[str, Any]:
+        source.spend(self._characters)
+        data = {}
+        for name, field in self.fields.items():
+            if name not in wanted:
+                field.skip(source)
+            elif wanted[name]:
+                data[name] = field.pick(source, wanted[name])
+            else:
+                data[name] = field.read(source)
+        return data
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
@@ -502,6 +569,12 @@ class Union(AvroType):
     def read(self, source: AvroSource) -> Any:
         branch = self._branches[source.size()]
         return self._shown(branch, branch.read(source), source)
+
+    def skip(self, source: AvroSource) -> None:
+        self._branches[source.size()].skip(source)
+
+    def pick(self, source: AvroSource, wanted: Wanted) -> Any:
+        return self.read(source) if self._is_choice else self._branches[source.size()].pick(source, wanted)
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         sink.spend(len(self._branches))

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from kafkalab.analysis.schema_ids import SchemaHeader, SchemaId
 from kafkalab.engine.telemetry.frameworks import has_subscriptions, is_changelog
 from kafkalab.records.format_kinds import FormatKind as FormatKind
+from kafkalab.records.formats.picking import Picker, Wanted
 
 
 class FormatError(ValueError):
@@ -83,6 +84,20 @@ class Decoded(NamedTuple):
     """A message that explains the problem: either the chosen format could not be used, or the data violates a constraint."""
     is_lossy: bool = False
     """Whether encoding the text again would damage a part of the data, which must therefore be edited as bytes."""
+    compression: str = ""
+    """The codec with which the application compressed the data. ``choice`` is then the format of the decompressed bytes."""
+
+    @property
+    def is_hex(self) -> bool:
+        """Whether the bytes are shown as they are."""
+        return self.choice.kind is FormatKind.HEX and isinstance(self.data, str)
+
+    @property
+    def is_opaque(self) -> bool:
+        """Whether the data is binary and has no field names: either hex, or Protobuf with field numbers only."""
+        if self.choice.kind not in (FormatKind.HEX, FormatKind.PROTOBUF_FIELDS):
+            return False
+        return isinstance(self.data, str) or (isinstance(self.data, dict) and all(map(str.isdigit, self.data)))
 
 
 class Format(ABC):
@@ -104,6 +119,10 @@ class Format(ABC):
         :raises FormatError: if the bytes are not valid in this format.
         """
         return self.decode(content)
+
+    def picker(self, wanted: Wanted) -> Picker | None:
+        """Return a function that decodes only the wanted fields, or None if the format has no quicker way than :meth:`decode`."""
+        return None
 
     @abstractmethod
     def encode(self, text: str) -> bytes:

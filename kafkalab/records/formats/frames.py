@@ -23,6 +23,8 @@ _GLUE_BYTES: Final = 18
 _GLUE_PLAIN, GLUE_ZLIB = b"\3\0", b"\3\5"
 _SINGLE_OBJECT: Final = b"\xc3\1"
 _SINGLE_OBJECT_BYTES: Final = 10
+FRAME_STARTS: Final = bytes((0, _GLUE_PLAIN[0], _SINGLE_OBJECT[0]))
+"""The first byte of each wire format."""
 
 
 class Framing(StrEnum):
@@ -77,6 +79,11 @@ def frame_of(content: bytes) -> Frame | None:
     if len(content) >= _SINGLE_OBJECT_BYTES and content.startswith(_SINGLE_OBJECT):
         return Frame(Framing.SINGLE_OBJECT, content[:_SINGLE_OBJECT_BYTES])
     return None
+
+
+def may_be_framed(content: bytes) -> bool:
+    """Whether :func:`frame_of` finds a header. This is quicker for the usual one."""
+    return schema_id_of(content) is not None or frame_of(content) is not None
 
 
 def framed(prefix: bytes, payload: bytes) -> bytes:

@@ -15,6 +15,8 @@ from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.json_checks import Check, explained
 from kafkalab.records.formats.json_documents import Documents, address_of, meta_schemas, missing_target
 from kafkalab.records.formats.json_examples import examples_of
+from kafkalab.records.formats.json_picking import json_picker
+from kafkalab.records.formats.picking import PayloadPicker, Wanted
 from kafkalab.records.formats.plain import JSON, TEXT, parse_json
 from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, no_example, without_comments
 
@@ -62,6 +64,9 @@ class JsonSchema(Schema):
         except FormatError as error:
             return Reading(decoded.data, decoded.text, problem=str(error))
         return Reading(decoded.data, decoded.text)
+
+    def picker(self, wanted: Wanted, message: str, *, is_framed: bool) -> PayloadPicker:
+        return json_picker(wanted)
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         self._check(parse_json(text, allow_nan=False), CHECK_S + WRITING_S_PER_CHARACTER * len(text))

@@ -2,25 +2,32 @@
 
 import threading
 from abc import abstractmethod
+from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, Final, cast
 
 from kafkalab.analysis.schema_ids import SchemaHeader, SchemaId
 from kafkalab.common.texts import translatable
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
+from kafkalab.records.formats.compressed import MAGICS, unpack
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of
+from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Picker, Wanted, pick_nothing
 from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
 from kafkalab.records.formats.recognising import CONTAINER, SCHEMALESS_FORMATS, needs_schema_file, recognise
 from kafkalab.records.formats.recorded import schemas_in
-from kafkalab.records.formats.schema import Schema, frame
+from kafkalab.records.formats.schema import FRAME_BYTES, Schema, frame
 from kafkalab.records.formats.streams import StreamsFormat
 
 if TYPE_CHECKING:
     from kafkalab.records.formats.avro import AvroSchema
     from kafkalab.records.formats.registry import SchemaRegistry
+
+PICKERS_MAX: Final = 256
+"""For how many schemas a format remembers how to read the wanted fields."""
 
 
 class SchemaFormat(Format):
@@ -58,12 +65,29 @@ class SchemaFormat(Format):
         return read.decoded(choice, found.label(schema.title))
 
     def _decode_bare(self, schema: Schema, content: bytes, header: SchemaHeader) -> Decoded:
-        if schema.messages and not header.message_indexes:
-            read = schema.read(content, self.choice.message, is_framed=False)
-        else:
-            read = schema.read(header.message_indexes + content, self.choice.message, is_framed=True)
+        read = schema.read(header.message_indexes + content, self.choice.message, is_framed=_has_indexes(schema, header))
         label = f"{schema.title} #{str(header.schema_id).partition('-')[0]}"
         return read.decoded(_pinned(self.choice, read.message, None, b"", header.schema_id), label)
+
+    def _framed_picker(self, wanted: Wanted, schema_of: Callable[[int], Schema]) -> PayloadPicker:
+        """The quick counterpart of :meth:`_decode_framed`, for Confluent's wire format. It raises any ``FormatError``."""
+
+        @lru_cache(maxsize=PICKERS_MAX)
+        def picker_for(prefix: bytes) -> tuple[PayloadPicker, tuple[str, ...]]:
+            found = frame_of(prefix)
+            if found is None or not found.is_likely:
+                return pick_nothing, ()
+            schema = schema_of(int(found.schema))
+            return schema.picker(wanted, self.choice.message, is_framed=True), schema.messages
+
+        def pick(content: bytes) -> Any:
+            pick_payload, messages = picker_for(content[:FRAME_BYTES])
+            payload = content[FRAME_BYTES:]
+            if messages and payload[:1] != b"\0" and named_message(Framing.CONFLUENT, payload, messages)[0]:
+                return UNREAD
+            return pick_payload(payload)
+
+        return pick
 
     def _decode_without_indexes(self, schema: Schema, payload: bytes, found: Frame) -> Decoded | None:
         """Decode a Protobuf record that has no message indexes, as written by the KafkaJS schema registry client. Return None unless the
@@ -79,6 +103,11 @@ class SchemaFormat(Format):
             return None
         problem = translatable("The record has no Protobuf message indexes, so Confluent's deserializers may not be able to read it.")
         return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, found.header), found.label(schema.title), problem)
+
+
+def _has_indexes(schema: Schema, header: SchemaHeader) -> bool:
+    """Whether a header's indexes and the data together are what would follow a prefix. Only Protobuf needs indexes for that."""
+    return bool(header.message_indexes) or not schema.messages
 
 
 @lru_cache(maxsize=256)
@@ -124,6 +153,24 @@ class FileFormat(SchemaFormat):
             return decoded
         return read.decoded(_pinned(self.choice, read.message, None, b""), schema.title)
 
+    def picker(self, wanted: Wanted) -> Picker:
+        # The file is read on first use, as for decoding.
+        bare_picker = cache(lambda: self.writing_schema()[0].picker(wanted, self.choice.message, is_framed=False))
+        pick_framed = self._framed_picker(wanted, lambda schema_id: self.writing_schema()[0])
+
+        def pick(content: bytes, header: SchemaHeader | None) -> Any:
+            if header is not None:
+                return UNREAD
+            # Only Avro data can start with a zero byte and still have no schema id.
+            if self.choice.kind is FormatKind.AVRO or content[:1] != b"\0":
+                with suppress(FormatError):
+                    return bare_picker()(content)
+            with suppress(FormatError):
+                return pick_framed(content)
+            return UNREAD
+
+        return pick
+
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
         # The message indexes refer to the registered schema, so a message that the user chose from the file takes precedence.
         return self._decode_bare(self.writing_schema()[0], content, header._replace(message_indexes=b"") if self.choice.message else header)
@@ -162,6 +209,22 @@ class RegistryFormat(SchemaFormat):
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
         return self._decode_bare(self._schema(header.schema_id), content, header)
 
+    def picker(self, wanted: Wanted) -> Picker:
+        pick_framed = self._framed_picker(wanted, self._schema)
+
+        @lru_cache(maxsize=PICKERS_MAX)
+        def picker_for(header: SchemaHeader) -> PayloadPicker:
+            schema = self._schema(header.schema_id)
+            return schema.picker(wanted, self.choice.message, is_framed=_has_indexes(schema, header))
+
+        def pick(content: bytes, header: SchemaHeader | None) -> Any:
+            try:
+                return pick_framed(content) if header is None else picker_for(header)(header.message_indexes + content)
+            except FormatError:
+                return UNREAD
+
+        return pick
+
     def _schema(self, schema_id: SchemaId) -> Schema:
         if self.choice.registry is not None and self.choice.registry.recorded:
             return schemas_in(self.choice.registry.recorded).schema(schema_id, self.choice.subject)
@@ -197,6 +260,11 @@ class AutoFormat(Format):
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
         return self._framed.decode_with_header(content, header)
 
+    def picker(self, wanted: Wanted) -> Picker:
+        pick_framed = self._framed.picker(wanted)
+        pick_json = TEXT.picker(wanted)
+        return lambda content, header: pick_json(content, None) if header is None and content[:1] != b"\0" else pick_framed(content, header)
+
     def encode(self, text: str) -> bytes:
         return TEXT.encode(text)
 
@@ -219,9 +287,44 @@ def decode_or_guess(chosen: Format, content: bytes, header: SchemaHeader | None 
 
     :param header: the record header that identifies the schema, if any.
     """
+    if not is_compressed(chosen, content):
+        return _decode_or_guess(chosen, content, header)
+    try:
+        codec, inner = unpack(content)
+    except FormatError as error:
+        # Other data, such as a number, can start with the same bytes.
+        decoded = _decode_or_guess(chosen, content, header)
+        return decoded._replace(problem=str(error)) if decoded.is_opaque else decoded
+    decoded = _decode_or_guess(chosen, inner, header)
+    return decoded._replace(label=f"{decoded.label}, {codec}", compression=codec, is_lossy=True)
+
+
+def is_compressed(chosen: Format, content: bytes) -> bool:
+    """Whether a key or value is decompressed before it is decoded. The Hex format shows the stored bytes."""
+    return content.startswith(MAGICS) and chosen.choice.kind is not FormatKind.HEX
+
+
+def _decode_or_guess(chosen: Format, content: bytes, header: SchemaHeader | None) -> Decoded:
     try:
         return chosen.decode(content) if header is None else chosen.decode_with_header(content, header)
     except FormatError as error:
         # An application can forward a header with data that it has serialized in another way, so try again without the header.
-        guessed = recognise(content) if header is None else decode_or_guess(chosen, content)
+        guessed = recognise(content) if header is None else _decode_or_guess(chosen, content, None)
         return guessed._replace(problem=str(error))
+
+
+def picker_of(chosen: Format, wanted: Wanted) -> Picker | None:
+    """The quick counterpart of :func:`decode_or_guess`. None if the format has no quick path."""
+    pick = chosen.picker(wanted)
+    if pick is None:
+        return None
+
+    def pick_unpacked(content: bytes, header: SchemaHeader | None) -> Any:
+        if content.startswith(MAGICS):
+            try:
+                _, content = unpack(content)
+            except FormatError:
+                return UNREAD
+        return pick(content, header)
+
+    return pick_unpacked

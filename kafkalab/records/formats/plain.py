@@ -6,6 +6,7 @@ from typing import Any, Final
 from kafkalab.common.texts import abridged, translatable
 from kafkalab.records.exact_json import JsonError, RepeatedNameError, read_json
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
+from kafkalab.records.formats.picking import UNREAD, Picker, Wanted
 from kafkalab.records.formats.python_data import NativeJson
 
 PARSED_BYTES_MAX: Final = 2_000_000
@@ -42,7 +43,16 @@ def _text_of(content: bytes) -> str:
         raise FormatError(translatable("Invalid UTF-8 at byte {position}.").format(position=error.start)) from None
 
 
-class TextFormat(Format):
+class _VerbatimFormat(Format):
+    def picker(self, wanted: Wanted) -> Picker:
+        # Imported lazily, because only searches need msgspec.
+        from kafkalab.records.formats.json_picking import json_picker
+
+        pick = json_picker(wanted)
+        return lambda content, header: pick(content) if content[:1] == b"{" else UNREAD
+
+
+class TextFormat(_VerbatimFormat):
     def decode(self, content: bytes) -> Decoded:
         text = _text_of(content)
         return Decoded(text, text, self.choice, "UTF-8")
@@ -55,7 +65,7 @@ class TextFormat(Format):
             raise FormatError(message.format(position=error.start + 1)) from None
 
 
-class JsonFormat(Format):
+class JsonFormat(_VerbatimFormat):
     """Validates JSON without changing its whitespace or number formatting."""
 
     def decode(self, content: bytes) -> Decoded:
@@ -105,7 +115,7 @@ TEXT: Final = TextFormat(FormatChoice(FormatKind.TEXT))
 JSON: Final = JsonFormat(FormatChoice(FormatKind.JSON))
 HEX: Final = HexFormat(FormatChoice(FormatKind.HEX))
 _INTEGERS: Final = {size: IntegerFormat(kind, size) for kind, size in ((FormatKind.INT16, 2), (FormatKind.INT32, 4), (FormatKind.INT64, 8))}
-PLAIN_FORMATS: Final = {plain.choice.kind: plain for plain in (TEXT, JSON, HEX, *_INTEGERS.values())}
+PLAIN_FORMATS: Final[dict[FormatKind, Format]] = {plain.choice.kind: plain for plain in (TEXT, JSON, HEX, *_INTEGERS.values())}
 
 
 def guess(content: bytes) -> Decoded:

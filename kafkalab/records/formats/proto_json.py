@@ -12,17 +12,19 @@ import struct
 from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
-from typing import Any, Final
+from functools import lru_cache, partial
+from typing import Any, Final, NamedTuple
 from uuid import UUID
 
 from google.protobuf.descriptor import FieldDescriptor as Field
-from google.protobuf.message import DecodeError
+from google.protobuf.message import DecodeError, EncodeError
 from google.protobuf.unknown_fields import UnknownFieldSet
 
 from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.primitives import uvarint
 from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, LENGTH, MalformedMessage, read_fields
 from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.picking import UNREAD, Wanted
 from kafkalab.records.formats.proto_labels import is_repeated
 from kafkalab.records.formats.python_data import native_of
 from kafkalab.records.formats.schema import brief
@@ -95,6 +97,53 @@ def _unknown_fields(message: Any) -> bytes:
     return bytes(rest.SerializePartialToString())
 
 
+class _Member(NamedTuple):
+    """What the conversion needs to know about a field. Asking its descriptor for each record would take most of the time."""
+
+    field: Any
+    has_presence: bool
+    convert: Callable[[Any], Any] | None
+    """Converts a single scalar. None for messages and repeated fields."""
+
+
+@lru_cache(maxsize=4096)
+def _members_of(descriptor: Any) -> dict[str, _Member]:
+    members = {}
+    for field in descriptor.fields:
+        is_scalar = field.message_type is None and not is_repeated(field)
+        members[field.name] = _Member(field, field.has_presence, _scalar_converter(field) if is_scalar else None)
+    return members
+
+
+@lru_cache(maxsize=4096)
+def _scalar_converter(field: Any) -> Callable[[Any], Any]:
+    match field.cpp_type:
+        case Field.CPPTYPE_STRING if field.type == Field.TYPE_BYTES:
+            return lambda value: base64.b64encode(value).decode()
+        case Field.CPPTYPE_STRING:
+            return _valid_text
+        case Field.CPPTYPE_ENUM:
+            is_null = field.enum_type.full_name == _NULL
+            names = {number: None if is_null else known.name for number, known in _enum_values(field.enum_type)}
+            return lambda value: names.get(value, value)
+        case Field.CPPTYPE_INT64 | Field.CPPTYPE_UINT64:
+            return str
+        case Field.CPPTYPE_FLOAT | Field.CPPTYPE_DOUBLE:
+            return partial(shown_float, is_single=field.cpp_type == Field.CPPTYPE_FLOAT)
+    return bool if field.cpp_type == Field.CPPTYPE_BOOL else int
+
+
+def _enum_values(enum: Any) -> list[tuple[int, Any]]:
+    """Return each number with its symbol. The library decides among the aliases of a number."""
+    return [(value.number, enum.values_by_number[value.number]) for value in enum.values]
+
+
+def _valid_text(value: str | bytes) -> str:
+    if isinstance(value, bytes):
+        raise DecodeError  # The value is not valid UTF-8, which proto2 allows in a string field.
+    return value
+
+
 class JsonConverter:
     """Converts one Protobuf record to JSON data. ``problem`` describes the first issue found during the conversion, and ``is_lossy`` says
     whether the JSON lacks a part of the record.
@@ -127,6 +176,38 @@ class JsonConverter:
         # same values again.
         self._values = values + (self._values - values) // 100 + len(payload) // 1000
         return self._parsed(message, payload, path)
+
+    def pick(self, message_class: Any, payload: bytes, wanted: Wanted) -> Any:
+        """Decode only the wanted fields of a payload, or return ``UNREAD`` if it needs the checks and repairs of :meth:`record`."""
+        if len(payload) > _UNCOUNTED_BYTES_MAX:
+            return UNREAD
+        self._has_unknown_fields = True  # Finding out would take longer than checking the few messages that are converted.
+        try:
+            return self._picked(message_class.FromString(payload), wanted)
+        except DecodeError, EncodeError, UnicodeDecodeError, FormatError, RecursionError:
+            return UNREAD
+
+    def _picked(self, message: Any, wanted: Wanted) -> Any:
+        descriptor = message.DESCRIPTOR
+        if descriptor.full_name in _SPECIAL:
+            return self._message(message, "$")
+        members = _members_of(descriptor)
+        data = {}
+        for name, inner in wanted.items():
+            if name not in members:
+                if name == _UNKNOWN or name.startswith("["):
+                    return self._message(message, "$")
+                continue
+            field, has_presence, convert = members[name]
+            if has_presence and not message.HasField(name):
+                continue
+            if convert is not None:
+                data[name] = convert(getattr(message, name))
+            elif inner and has_presence:
+                data[name] = self._picked(getattr(message, name), inner)
+            else:
+                data[name] = self._field(message, field, "$")
+        return data
 
     def _repair_utf8(self, descriptor: Any, payload: memoryview, path: str) -> bytes:
         """Repair invalid UTF-8 in string fields. The protobuf library would otherwise reject the whole payload. This pass also counts the
@@ -192,10 +273,15 @@ class JsonConverter:
         return data
 
     def _members(self, message: Any, path: str) -> dict[str, Any]:
-        named = [(field.name, field) for field in message.DESCRIPTOR.fields if not field.has_presence or message.HasField(field.name)]
+        data = {}
+        for name, (field, has_presence, convert) in _members_of(message.DESCRIPTOR).items():
+            if not has_presence or message.HasField(name):
+                data[name] = self._field(message, field, f"{path}.{name}") if convert is None else convert(getattr(message, name))
         if message.DESCRIPTOR.extension_ranges:
-            named += [(f"[{field.full_name}]", field) for field, _ in message.ListFields() if field.is_extension]
-        return {name: self._field(message, field, f"{path}.{name}") for name, field in named}
+            for field, _ in message.ListFields():
+                if field.is_extension:
+                    data[f"[{field.full_name}]"] = self._field(message, field, f"{path}.[{field.full_name}]")
+        return data
 
     def _field(self, message: Any, field: Any, path: str) -> Any:
         content = _content(message, field)
@@ -211,21 +297,7 @@ class JsonConverter:
         return {name: self._value(content[key], of_values, f"{path}.{name}") for name, key in keys.items()}
 
     def _value(self, value: Any, field: Any, path: str) -> Any:
-        match field.cpp_type:
-            case Field.CPPTYPE_MESSAGE:
-                return self._message(value, path)
-            case Field.CPPTYPE_STRING if field.type == Field.TYPE_BYTES:
-                return base64.b64encode(value).decode()
-            case Field.CPPTYPE_STRING if isinstance(value, bytes):
-                raise DecodeError  # The value is not valid UTF-8, which proto2 allows in a string field.
-            case Field.CPPTYPE_ENUM:
-                known = field.enum_type.values_by_number.get(value)
-                return value if known is None else None if field.enum_type.full_name == _NULL else known.name
-            case Field.CPPTYPE_INT64 | Field.CPPTYPE_UINT64:
-                return str(value)
-            case Field.CPPTYPE_FLOAT | Field.CPPTYPE_DOUBLE:
-                return shown_float(value, is_single=field.cpp_type == Field.CPPTYPE_FLOAT)
-        return value
+        return _scalar_converter(field)(value) if field.message_type is None else self._message(value, path)
 
     def _well_known_type(self, message: Any, path: str) -> Any:
         name, fields = message.DESCRIPTOR.full_name, message.DESCRIPTOR.fields_by_name

@@ -22,6 +22,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import encode_varint, read_varint
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import FormatError
+from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Wanted
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.proto_compiler import IMPORT_DEPTH_MAX, compile_schema, messages_in, missing_type, too_many_imports
 from kafkalab.records.formats.proto_json import DEPTH_MAX, Filler, JsonConverter, too_large
@@ -104,15 +105,38 @@ class ProtobufSchema(Schema):
         shower = JsonConverter(self._type)
         try:
             if is_framed:
-                indexes, payload = _split_indexes(payload)
-                message = message if self._indexes.get(message) == indexes else self._names[indexes]
+                message, payload = self._indexed_message(payload, message)
             empty = self._new(message)
             data = shower.record(empty, payload)
         except DecodeError, EncodeError, UnicodeDecodeError, ApiError, LookupError:
-            raise FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0])) from None
+            raise self._mismatch(message) from None
         except RecursionError:
             raise too_large() from None
         return Reading(data, write_json(data), empty.DESCRIPTOR.full_name, shower.problem, shower.is_lossy)
+
+    def picker(self, wanted: Wanted, message: str, *, is_framed: bool) -> PayloadPicker:
+        class_of = cache(lambda name: type(self._new(name)))
+        first = self._indexed_message(b"\0", message)[0] if (0,) in self._names else ""
+
+        def pick_bare(payload: bytes) -> Any:
+            return JsonConverter(self._type).pick(class_of(message), payload, wanted)
+
+        def pick_framed(payload: bytes) -> Any:
+            try:
+                name, payload = (first, payload[1:]) if first and payload[0] == 0 else self._indexed_message(payload, message)
+            except DecodeError, ApiError, LookupError:
+                return UNREAD
+            return JsonConverter(self._type).pick(class_of(name), payload, wanted)
+
+        return pick_framed if is_framed else pick_bare
+
+    def _indexed_message(self, payload: bytes, chosen: str) -> tuple[str, bytes]:
+        """Return the name of the message that a payload's indexes identify, and the rest of the payload."""
+        indexes, rest = _split_indexes(payload)
+        return chosen if self._indexes.get(chosen) == indexes else self._names[indexes], rest
+
+    def _mismatch(self, message: str) -> FormatError:
+        return FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0]))
 
     def may_define(self, symbol: str) -> bool:
         return any(symbol.encode() in file.SerializeToString() for file in self._pool.files)

@@ -9,6 +9,7 @@ from kafkalab.common.text_files import encoding_of
 from kafkalab.common.texts import edited, translatable
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats.base import Decoded, FormatChoice, FormatError
+from kafkalab.records.formats.picking import PayloadPicker, Wanted
 
 SCHEMA_BYTES_MAX: Final = 16_000_000
 """Larger schemas are rejected."""
@@ -45,6 +46,10 @@ class Schema(ABC):
 
     @abstractmethod
     def read(self, payload: bytes, message: str, *, is_framed: bool) -> Reading: ...
+
+    @abstractmethod
+    def picker(self, wanted: Wanted, message: str, *, is_framed: bool) -> PayloadPicker:
+        """Return a function that reads only the wanted fields."""
 
     @abstractmethod
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes: ...

@@ -38,6 +38,8 @@ class Columns:
     def __init__(self, partition: int, batches: Sequence[Batch], locate: Callable[[], Located]) -> None:
         self.partition, self.batches = partition, batches
         self._locate = locate
+        self.encoded: dict[str, int] = {}
+        """For "key" and "value", the mask of the records that must be decoded. The screens fill it in."""
         self._contents: dict[str, list[bytes | None]] = {}
 
     @cached_property
@@ -71,6 +73,14 @@ class Columns:
             payload = self.located.payload
             self._contents[side] = [payload[begin:end] if begin <= end else None for begin, end in zip(*self.spans(side), strict=True)]
         return self._contents[side]
+
+    def first_bytes(self, side: str) -> bytes:
+        """Return one byte for each record: the first of its key or value. It is arbitrary if that is null or empty."""
+        return bytes(map(self.located.payload.__getitem__, self.spans(side)[0]))
+
+    def headers(self) -> list[Headers]:
+        payload = self.located.payload
+        return [read_headers(payload, at) for at in self._layout[-1]]
 
     def sizes(self) -> Sequence[int]:
         """Record sizes, as defined by ``TopicRecord.size_bytes``."""

@@ -80,7 +80,7 @@ class Literal:
             return number_in
         if self._is_quoted or not _PLAIN_NUMBER.fullmatch(self._text.replace(",", "").replace("_", "")):
             return lambda data: None if isinstance(data, str) else number_in(data)
-        return lambda data: None if isinstance(data, str) and not _STORED_NUMBER.fullmatch(data) else number_in(data)
+        return _stored_number
 
     def _is_ordered_as_text(self, data: Any) -> bool:
         if not isinstance(data, str):
@@ -88,7 +88,66 @@ class Literal:
         if self.is_text and self._is_quoted:
             return True
         may_be_text = self.is_text or (self._is_quoted and self.number is not None)
-        return may_be_text and number_in(data) is None and _parse_timestamp(data) is None
+        return may_be_text and plain_text(data) is not None
+
+
+def is_same(left: Any, right: Any) -> bool:
+    """Whether two fields are equal. An array also equals each of its elements."""
+    if isinstance(left, list) != isinstance(right, list):
+        return any(_is_equal(one, other) for one in elements(left) for other in elements(right))
+    return _is_equal(left, right)
+
+
+def _is_equal(left: Any, right: Any) -> bool:
+    pending = [(left, right)]
+    while pending:
+        left, right = pending.pop()
+        if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
+            pending += ((member, right[name]) for name, member in left.items())
+        elif isinstance(left, list) and isinstance(right, list) and len(left) == len(right):
+            pending += zip(left, right, strict=True)
+        elif not _is_equal_scalar(left, right):
+            return False
+    return True
+
+
+def _is_equal_scalar(left: Any, right: Any) -> bool:
+    if isinstance(left, dict | list) or isinstance(right, dict | list):
+        return False
+    if left is None or right is None:
+        return left is right
+    # Two strings must be identical, because the version 1.10 is not 1.1.
+    if not (isinstance(left, str) and isinstance(right, str)):
+        for measure in (_stored_number, _parse_timestamp):
+            if (one := measure(left)) is not None and (other := measure(right)) is not None:
+                return one == other
+    return text_of(left) == text_of(right)
+
+
+def is_ordered(left: Any, holds: Order, right: Any) -> bool:
+    """Compare two fields as numbers, times or text: whichever first applies to both. An array matches if any element does."""
+    for measure in (number_in, _parse_timestamp, _time_of_day, _duration, plain_text):
+        lefts = [size for data in elements(left) if (size := measure(data)) is not None]
+        rights = [size for data in elements(right) if (size := measure(data)) is not None]
+        if lefts and rights:
+            return holds(min(lefts), max(rights)) or holds(max(lefts), min(rights))
+    return False
+
+
+def plain_text(data: Any) -> str | None:
+    """Return a string that is neither a number nor a point in time, or else None."""
+    return data if isinstance(data, str) and number_in(data) is None and _parse_timestamp(data) is None else None
+
+
+def _stored_number(data: Any) -> int | Decimal | None:
+    return None if isinstance(data, str) and not _STORED_NUMBER.fullmatch(data) else number_in(data)
+
+
+def elements(data: Any) -> list[Any]:
+    """Return the values that a filter compares for a field. For an array, these are its elements, and the array matches if any element
+    matches.
+    """
+    return data if isinstance(data, list) else [data]
 
 
 def text_of(data: Any) -> str:

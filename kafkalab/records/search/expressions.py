@@ -13,10 +13,12 @@ from typing import Any, Final
 import jmespath
 from jmespath.exceptions import JMESPathTypeError
 from jmespath.functions import Functions
+from jmespath.visitor import TreeInterpreter
 
 from kafkalab.common.texts import translatable
 from kafkalab.records.exact_json import DIGITS_MAX, JsonError, read_json
 from kafkalab.records.search.comparing import number_in, text_of
+from kafkalab.records.search.steps import opened
 from kafkalab.records.search.syntax import QUOTED, FilterError, quote
 
 FUNCTIONS_MAX: Final = 4
@@ -50,13 +52,44 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
         message = translatable("The JMESPath expression “{field}” cannot be used: {reason}")
         raise FilterError(message.format(field=field, reason=str(error).partition("\n")[0].partition(", for expression")[0])) from None
 
+    interpreter = _OpeningInterpreter(options)
+
     def search(data: dict[str, Any]) -> Any:
         try:
-            return expression.search(_without_floats(data) if functions.has_fractions else data, options)
+            return interpreter.visit(expression.parsed, _without_floats(data) if functions.has_fractions else data)
         except ValueError, TypeError, ArithmeticError, RecursionError:
             return None
 
     return search
+
+
+class _OpeningInterpreter(TreeInterpreter):  # type: ignore[misc]
+    """Opens the JSON in a string when a path goes into the string."""
+
+    def visit_field(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_field(node, opened(value))
+
+    def visit_index(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_index(node, opened(value))
+
+    def visit_slice(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_slice(node, opened(value))
+
+    def visit_projection(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_projection(self._with_opened_base(node, value), value)
+
+    def visit_value_projection(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_value_projection(self._with_opened_base(node, value), value)
+
+    def visit_filter_projection(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_filter_projection(self._with_opened_base(node, value), value)
+
+    def visit_flatten(self, node: dict[str, Any], value: Any) -> Any:
+        return super().visit_flatten(self._with_opened_base(node, value), value)
+
+    def _with_opened_base(self, node: dict[str, Any], value: Any) -> dict[str, Any]:
+        base, *others = node["children"]
+        return {"children": [{"type": "literal", "value": opened(self.visit(base, value))}, *others]}
 
 
 def _may_grow(tree: dict[str, Any]) -> bool:

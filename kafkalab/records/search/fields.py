@@ -2,19 +2,17 @@
 
 import re
 from collections.abc import Callable
-from functools import partial
 from operator import attrgetter
 from typing import Any, Final
 
 from kafkalab.analysis.dead_letters import dead_letter_of
-from kafkalab.analysis.schema_ids import schema_header
-from kafkalab.engine.telemetry.frameworks import STREAMS
-from kafkalab.records.decoding import Decoder, Side
-from kafkalab.records.exact_json import read_json
-from kafkalab.records.formats import FormatKind, guess
-from kafkalab.records.formats.schema import schema_id_of
+from kafkalab.analysis.schema_ids import PARTS
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.formats import guess
 from kafkalab.records.record import ListedRecord, TransactionStatus
-from kafkalab.records.search.comparing import text_of
+from kafkalab.records.search.comparing import elements, text_of
+from kafkalab.records.search.sides import SideReader
+from kafkalab.records.search.steps import MISSING, Step, follow, leading_names, split_field
 from kafkalab.records.search.syntax import FIELDS
 
 Getter = Callable[[ListedRecord], Any]
@@ -39,105 +37,86 @@ class Fields:
     """Reads fields from records. Not thread-safe."""
 
     def __init__(self, decoder: Decoder) -> None:
-        self._decoder = decoder
-        self.is_verbatim = {"key": decoder.is_verbatim("key"), "value": decoder.is_verbatim("value"), "headers": True}
-        self.may_be_framed = {"key": decoder.may_be_framed("key"), "value": decoder.may_be_framed("value")}
-        self._last: dict[Side, tuple[ListedRecord | None, Any]] = {"key": (None, None), "value": (None, None)}
+        self.sides: dict[str, SideReader] = {side: SideReader(decoder, side) for side in PARTS}
+        self.is_verbatim = {"key": self.sides["key"].is_verbatim, "value": self.sides["value"].is_verbatim, "headers": True}
         self._roots: dict[str, Getter] = {
-            "key": partial(self._data, "key"),
-            "value": partial(self._data, "value"),
+            "key": self.sides["key"].whole,
+            "value": self.sides["value"].whole,
             "headers": _headers,
             "transaction": lambda record: TRANSACTION_WORDS.get(record.transaction_status),
             "dead_letter": _error_group,
             **NUMBERS,
         }
 
-    def contents(self, field: str) -> Callable[[ListedRecord], list[bytes | None]]:
-        """Return a function that extracts a field's bytes from a record. Text and regular expression searches run on these bytes."""
-        if field == "key" or field == "value":
-            side: Side = "key" if field == "key" else "value"
-            return partial(self._contents, side)
+    def contents(self, field: str, *, with_compressed: bool = False) -> Callable[[ListedRecord], list[bytes | None]]:
+        """Return a function that extracts a field's bytes from a record. Text and regular expression searches run on these bytes.
+
+        :param with_compressed: include the stored bytes of a compressed key or value. They are noise to any search but one for hex.
+        """
+        if (side := self.sides.get(field)) is not None:
+            if with_compressed:
+                return lambda record: side.texts(record) + [side.content(record)] * side.is_compressed(record)
+            return side.texts
         if field == "headers":
             return _header_contents
         if not field:
-            return lambda record: [*self._contents("key", record), *self._contents("value", record), *_header_contents(record)]
+            of_key, of_value = (self.contents(part, with_compressed=with_compressed) for part in PARTS)
+            return lambda record: [*of_key(record), *of_value(record), *_header_contents(record)]
         get = self.getter(field)
-        return lambda record: [None if element is None else text_of(element).encode(errors="replace") for element in elements(get(record))]
+        return lambda record: texts_of(get(record))
 
     def getter(self, field: str) -> Getter:
-        """Return a function that reads a field from a record.
+        """Return a function that reads a field from a record. A missing field is None.
 
         :raises FilterError: if the field is not valid JMESPath.
         """
-        if not MEMBERS_ONLY.fullmatch(field):
-            return self._jmespath(field)
-        root, *names = field.split(".")
-        get_root = self._roots[root]
-        if root == "headers" and names:
-            names = [".".join(names)]
+        read = self.reader(field)
+        return lambda record: None if (data := read(record)) is MISSING else data
 
-        def get(record: ListedRecord) -> Any:
-            found = get_root(record)
-            for name in names:
-                found = found.get(name) if isinstance(found, dict) else None
-            return found
+    def reader(self, field: str) -> Getter:
+        """Like :meth:`getter`, but a missing field is ``MISSING``. So is any null that needs JMESPath, which does not tell them apart."""
+        root, steps, rest = split_field(field)
+        get_root = self.root_getter(root, steps) if root else None
+        if get_root is None or rest:
+            return self._jmespath(field, {root: get_root} if get_root else {name: self._roots[name] for name in FIELDS if name in field})
+        if root == "headers" and steps:
+            is_unquoted = '"' not in field
+            return lambda record: _in_headers(get_root(record), steps, is_unquoted=is_unquoted)
+        return (lambda record: follow(get_root(record), steps)) if steps else get_root
 
-        return get
+    def root_getter(self, root: str, steps: tuple[Step, ...]) -> Getter:
+        """Return a function that reads as much of a root as these steps need."""
+        names = leading_names(steps)
+        if root in self.sides and names:
+            self.sides[root].want(names)
+            return self.sides[root].partial
+        return self._roots[root]
 
-    def _jmespath(self, field: str) -> Getter:
+    def _jmespath(self, field: str, roots: dict[str, Getter]) -> Getter:
         # Imported lazily, because most filters do not need JMESPath.
         from kafkalab.records.search.expressions import compile_expression
 
         search = compile_expression(field)
-        roots = {name: self._roots[name] for name in FIELDS if name in field}
-        return lambda record: search({name: get_root(record) for name, get_root in roots.items()})
 
-    def _contents(self, side: Side, record: ListedRecord) -> list[bytes | None]:
-        content = record.key if side == "key" else record.value
-        is_stored_text = record.transaction_status is not TransactionStatus.CONTROL and not self._has_schema(side, record, content)
-        if self.is_verbatim[side] and is_stored_text:
-            return [content]
-        decoded = self._decoder.decode(record, side)
-        if decoded is None:
-            return [None]
-        # A string with a schema, such as an Avro key, is displayed in quotes, but users search for it without them.
-        texts = {decoded.text, decoded.data} if isinstance(decoded.data, str) else {decoded.text}
-        contents: list[bytes | None] = [text.encode(errors="replace") for text in texts]
-        if self._decoder.detects_streams_layouts(side) and is_stored_text:
-            return [*contents, content] if decoded.label == STREAMS else [content]
-        if decoded.problem and decoded.choice.kind is FormatKind.HEX:
-            # Without the schema, text can still be found in the stored bytes.
-            contents.append(content)
-        return contents
+        def read(record: ListedRecord) -> Any:
+            data = search({name: get_root(record) for name, get_root in roots.items()})
+            return MISSING if data is None else data
 
-    def _has_schema(self, side: Side, record: ListedRecord, content: bytes | None) -> bool:
-        if content is None or not self.may_be_framed[side]:
-            return False
-        return bool(schema_id_of(content) or (record.headers and schema_header(record.headers, side)))
-
-    def _data(self, side: Side, record: ListedRecord) -> Any:
-        last, data = self._last[side]
-        if last is not record:
-            data = self._decode(side, record)
-            self._last[side] = record, data
-        return data
-
-    def _decode(self, side: Side, record: ListedRecord) -> Any:
-        content = record.key if side == "key" else record.value
-        if content and content[0] in b"{[" and self.is_verbatim[side] and not self._has_schema(side, record, content):
-            try:
-                return read_json(content.decode())
-            except ValueError:
-                pass  # Fall back to decoding with the chosen format.
-        decoded = self._decoder.decode(record, side)
-        return None if decoded is None else decoded.data
+        return read
 
 
-def elements(data: Any) -> list[Any]:
-    """Return the values that a filter compares for a field. For an array, these are its elements, and the array matches if any element
-    matches.
-    """
-    return data if isinstance(data, list) else [data]
+def texts_of(data: Any) -> list[bytes | None]:
+    """Return the bytes in which a text search looks, given a field's data."""
+    return [None if element is None else text_of(element).encode(errors="replace") for element in elements(data)]
+
+
+def _in_headers(headers: dict[str, Any], steps: tuple[Step, ...], *, is_unquoted: bool) -> Any:
+    """Follow steps into headers. An unquoted name may contain dots, so the longest one that exists counts."""
+    names = leading_names(steps)
+    for count in range(len(names) if is_unquoted else 1, 0, -1):
+        if (name := ".".join(names[:count])) in headers:
+            return follow(headers[name], steps[count:])
+    return MISSING
 
 
 def _headers(record: ListedRecord) -> dict[str, Any]:

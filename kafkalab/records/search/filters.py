@@ -6,7 +6,7 @@ whole batches at a time.
 
 import operator
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
@@ -18,15 +18,18 @@ from kafkalab.engine.common.patterns import PROGRAM_SIZE_MAX
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.formats import guess
+from kafkalab.records.formats.compressed import MAGICS
 from kafkalab.records.formats.frames import CONTAINER_MAGIC
 from kafkalab.records.formats.recognising import recognise
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search import screens, sieves
-from kafkalab.records.search.comparing import Literal
-from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields
+from kafkalab.records.search.comparing import Literal, Order, is_ordered, is_same, plain_text
+from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields, texts_of
 from kafkalab.records.search.screens import Screen
+from kafkalab.records.search.sides import SideReader
 from kafkalab.records.search.sieves import Sieve
-from kafkalab.records.search.syntax import Comparison, FilterError, Junction, parse
+from kafkalab.records.search.steps import MISSING, Step, leading_names, split_field
+from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, parse
 from kafkalab.records.times import TimeError, parse_time
 
 _ORDERS: Final = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
@@ -37,6 +40,7 @@ _PLAIN_PATH: Final = re.compile(r"(\w*)(?:\.[\w-]+|\[(?:-?\d+|\*)?\])*")
 """Matches a JMESPath expression that only selects a field. Function calls are excluded, because they can produce text that is not in the
 record.
 """
+_COMPRESSED: Final = sieves.rare_bytes(MAGICS)
 
 
 class Filter(NamedTuple):
@@ -62,28 +66,31 @@ def compile_node(node: Comparison | Junction, decoder: Decoder, now_ms: int) -> 
 
     :raises FilterError: when a comparison is invalid.
     """
-    fields = Fields(decoder)
+    return compile_for(Fields(decoder), node, now_ms)
+
+
+def compile_for(fields: Fields, node: Comparison | Junction, now_ms: int, *, as_screen: bool = False) -> Filter:
+    """Like :func:`compile_node`. Filters with the same ``fields`` decode a record only once.
+
+    :param as_screen: put all quick checks into the screen, so that a caller can let more records pass.
+    """
     made = _compile(node, fields, now_ms)
-    if framed := [side for side, may_be in fields.may_be_framed.items() if may_be and _reads(node, side)]:
-        return passing_framed(made, framed)
+    if made.sieve is None:
+        return made
+    sides = [name for name in fields.sides if any(comparison.reads(name) for comparison in comparisons(node))]
+    if as_screen or any(fields.sides[name].may_be_framed for name in sides):
+        return made._replace(sieve=None, screen=screens.unless_encoded(screens.of_sieve(made.sieve), sides, made.screen))
+    sieve = sieves.either([made.sieve, _COMPRESSED]) if sides else made.sieve
     # Skip the batch-level check (``screen``) if the filter has only one condition. In that case, the raw byte scan (``sieve``) has so few
     # false positives that the check would not save any work.
-    return made._replace(screen=None) if made.sieve and isinstance(node, Comparison) else made
-
-
-def passing_framed(made: Filter, sides: Sequence[str]) -> Filter:
-    """Make a filter's quick checks pass each record that has a schema id in one of the sides, "key" or "value"."""
-    screen = made.screen if made.sieve is None else screens.of_sieve(made.sieve)
-    return made._replace(sieve=None, screen=None if screen is None else screens.unless_framed(screen, sides))
-
-
-def _reads(node: Comparison | Junction, side: str) -> bool:
-    return any(_reads(part, side) for part in node.parts) if isinstance(node, Junction) else not node.field or node.field.startswith(side)
+    return made._replace(sieve=sieve, screen=None if isinstance(node, Comparison) else made.screen)
 
 
 def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter:
     if isinstance(node, Junction):
         return _junction(node.kind, [_compile(part, fields, now_ms) for part in node.parts])
+    if node.other and (made := _of_two_fields(node, fields)) is not None:
+        return made
     path = _PLAIN_PATH.fullmatch(node.field)
     root = path[1] if path else "computed"
     if node.operator in _ORDERS or (node.operator == ":" and node.field in NUMBERS):
@@ -91,11 +98,57 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
     else:
         made = _matches(node.field, node.text, fields) if node.operator == "~" else _contains(node.field, node.text, fields)
     can_sieve = fields.is_verbatim.get(root, False) if root else all(fields.is_verbatim.values())
-    screen = made.screen if can_sieve or root in (*NUMBERS, "transaction") else None
+    screen = made.screen
+    if screen is not None and _is_whole(node.field):
+        screen = screens.unless_encoded(screen, [root] if root else list(fields.sides)) if can_sieve else None
     sieve = made.sieve if can_sieve else None
     if sieve is not None and root in ("key", "value") and node.field != root:
         sieve = _with_binary_formats(sieve, re.findall(r"\.([\w-]+)", node.field))
     return Filter(made.test, sieve, tuple((root, mark) for _, mark in made.marks), screen)
+
+
+def _of_two_fields(node: Comparison, fields: Fields) -> Filter | None:
+    """Compile a comparison of two fields. Return None if the right side only looks like a field, as the word ``value[x]`` does."""
+    read_left = fields.reader(node.field)
+    try:
+        read_right = fields.reader(node.other)
+    except FilterError:
+        if re.search(r"[\s(]", node.other):
+            raise
+        return None
+    fits = _equality(node) if node.operator == "=" else _order(node)
+    left, right = _member(node.field, fields), _member(node.other, fields)
+    screen = screens.of_members(left, right, fits) if left and right else None
+    return Filter(lambda record: fits(read_left(record), read_right(record)), screen=screen)
+
+
+def _equality(node: Comparison) -> Order:
+    # In a filter such as ``value.type = key``, a null key does not make null a match.
+    absent = (MISSING, None) if node.other.isalpha() else (MISSING,)
+
+    def fits(left: Any, right: Any) -> bool:
+        if is_same(left, node.text) if isinstance(left, list) else left == node.text:
+            return True
+        if left is MISSING or right in absent:
+            return node.equates_missing and left in (MISSING, None) and right in (MISSING, None)
+        return is_same(left, right)
+
+    return fits
+
+
+def _order(node: Comparison) -> Order:
+    holds = _ORDERS[node.operator]
+    if node.other in NUMBERS:
+        # Text cannot be compared with a number, so in ``value.name < size``, the right side is a word.
+        return lambda left, right: is_ordered(left, holds, right if plain_text(left) is None else node.text)
+    return lambda left, right: is_ordered(left, holds, right)
+
+
+def _member(field: str, fields: Fields) -> tuple[SideReader, tuple[Step, ...]] | None:
+    """Return the reader and the steps of a field that a screen can read from many records at a time."""
+    root, steps, rest = split_field(field)
+    side = fields.sides.get(root)
+    return (side, steps) if side is not None and leading_names(steps) and not rest and side.picker is not None else None
 
 
 def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
@@ -125,16 +178,19 @@ def _junction(kind: str, parts: list[Filter]) -> Filter:
     return Filter(lambda record: not tests[0](record), screen=screens.negated(part_screens[0]))
 
 
-def _on_contents(field: str, fits: Callable[[bytes | None], bool], fields: Fields) -> Filter:
-    contents = fields.contents(field)
-    return Filter(lambda record: any(map(fits, contents(record))), screen=screens.of_contents(field, fits))
+def _on_contents(field: str, fits: Callable[[bytes | None], bool], fields: Fields, *, is_hex: bool = False) -> Filter:
+    contents = fields.contents(field, with_compressed=is_hex)
+    screen = screens.of_contents(field, fits)
+    if member := _member(field, fields):
+        screen = screens.of_member(*member, lambda data: any(map(fits, texts_of(data))))
+    return Filter(lambda record: any(map(fits, contents(record))), screen=screen)
 
 
 def _on_data(field: str, fits: Callable[[Any], bool], fields: Fields) -> Filter:
-    get, (root, *names) = fields.getter(field), field.split(".")
+    get = fields.getter(field)
     screen = None
-    if root in ("key", "value") and names and MEMBERS_ONLY.fullmatch(field):
-        screen = screens.of_member(root, names, fits)
+    if member := _member(field, fields):
+        screen = screens.of_member(*member, fits)
     elif field == "transaction":
         screen = screens.of_batch(lambda batch: fits(TRANSACTION_WORDS.get(batch.transaction_status)))
     return Filter(lambda record: fits(get(record)), screen=screen)
@@ -161,8 +217,10 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
     else:
         # Leave numbers out when searching the raw bytes, because the record may store them in a different notation or in binary.
         sieve = _word_prefilter(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
-    made = _on_contents(field, fits, fields)
-    screen = None if made.screen is None else screens.of_text(field or "value", text.encode(errors="replace"), made.screen)
+    made = _on_contents(field, fits, fields, is_hex=bool(piece))
+    screen = made.screen
+    if screen is not None and _is_whole(field):
+        screen = screens.of_text(field or "value", text.encode(errors="replace"), screen)
     return made._replace(sieve=sieve, screen=screen, marks=_highlight_patterns("(?i)" + _escaped(text[:200])))
 
 
@@ -198,7 +256,7 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
     if node.operator == "=" and _is_whole(node.field):
         forms = {text.encode(errors="replace"), *_binary_forms(text)}
         sieve = sieves.either([sieves.exactly(form) for form in forms])
-        made = _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve)
+        made = _on_contents(node.field, forms.__contains__, fields, is_hex=bool(_hex_bytes(text)))._replace(sieve=sieve)
         if _may_show_binary(text):
             made = _on_contents(node.field, lambda content: content in forms or _decodes_to(content, text), fields)
         return made._replace(marks=_highlight_patterns(_escaped(text[:200])))

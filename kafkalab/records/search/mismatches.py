@@ -15,10 +15,11 @@ from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatError, open_format
 from kafkalab.records.formats.opening import SchemaFormat
 from kafkalab.records.record import ListedRecord
-from kafkalab.records.search.comparing import Literal, text_of
-from kafkalab.records.search.fields import Fields, elements
+from kafkalab.records.search.comparing import Literal, elements, text_of
+from kafkalab.records.search.fields import Fields
 from kafkalab.records.search.filters import Filter, compile_node
 from kafkalab.records.search.paths import ELEMENTS, Path, is_slip, members_of, paths_in
+from kafkalab.records.search.steps import opened
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, quote
 
 _FOREIGN_WORDS: Final = {
@@ -27,7 +28,8 @@ _FOREIGN_WORDS: Final = {
     **dict.fromkeys(("False", "FALSE"), "false"),
 }
 """How other languages spell the keywords. ``NONE`` and ``none`` are left out, because they are common enum symbols."""
-_FIELD_AS_TEXT: Final = re.compile(r"key$|(?:key|value|headers|[$@])[.\[]")
+_FOREIGN_FIELD: Final = re.compile(r"[$@][.\[]")
+"""How JSONPath starts a field."""
 _UNQUOTED_FIELD: Final = re.compile(r"key|(?:key|value|headers)(?:\.[\w-]+|\[[-\d:*]*\])+")
 """The fields whose type is checked. A whole value is not, because a test may look for a malformed one."""
 _DATE: Final = re.compile(r"\d{4}-\d\d-\d\d")
@@ -59,7 +61,9 @@ class Evidence:
             if not self._has_data(comparison.field):
                 for path in paths_in(comparison.field):
                     self._check_path(path)
-            if comparison.operator not in (":", "~"):
+            if comparison.other:
+                self._check_other(comparison)
+            elif comparison.operator not in (":", "~"):
                 self._check_word(comparison)
                 self._check_type(comparison)
                 self._check_time(comparison)
@@ -74,7 +78,7 @@ class Evidence:
         """Reject a path whose last step leads nowhere, unless it may be an optional field."""
         get = self._fields.getter(path.root)
         samples = list(map(get, self._latest))
-        parents = [data for sample in samples for data in path.parent.follow(sample) if data is not None]
+        parents = [opened(data) for sample in samples for data in path.parent.follow(sample) if data is not None]
         name = path.steps[-1]
         # A number may be a Protobuf field number, and the root of a path cannot be quoted.
         if not parents or name.isdigit() or path.steps == (ELEMENTS,) or any(map(path.follow, samples)):
@@ -83,8 +87,12 @@ class Evidence:
         if path.root == "value" and len(path.steps) == 1 and not any(isinstance(data, dict | list) for data in parents):
             return
         container = list if name == ELEMENTS else dict
+
+        def has_container(record: ListedRecord) -> bool:
+            return any(isinstance(opened(data), container) for data in path.parent.follow(get(record)))
+
         if not any(isinstance(data, container) for data in parents):
-            if not self._search(Filter(lambda record: any(isinstance(data, container) for data in path.parent.follow(get(record))))):
+            if not self._search(Filter(has_container)):
                 raise _wrong_container(path, parents, samples)
         elif name != ELEMENTS and (error := self._wrong_name(path, parents, samples)):
             if not self._search(Filter(lambda record: bool(path.follow(get(record))))):
@@ -107,6 +115,17 @@ class Evidence:
         by_schema = {content.choice: content for content in decoded if _filled_objects(path.parent, content.data)}
         return bool(by_schema) and all(_schema_excludes(path, content) for content in by_schema.values())
 
+    def _check_other(self, comparison: Comparison) -> None:
+        """Reject a right side that is neither a field of any record, nor text that the left side has."""
+        other = comparison.other
+        if other.isalpha() or not self._latest or self._has_data(other) or self._first(Comparison(comparison.field, "=", other)):
+            return
+        for path in paths_in(other):
+            self._check_path(path)
+        if not self._search(compile_node(Junction("none_of", (Comparison(other, "=", "null", is_quoted=False),)), self._decoder, 0)):
+            message = translatable("No record has a value in the field {name}. If that is text, put it in quotes: {text}")
+            raise FilterError(message.format(name=other, text=quote(other)))
+
     def _check_word(self, comparison: Comparison) -> None:
         """Reject unquoted text that was probably not meant as text."""
         if not _is_doubtful_word(comparison) or self._first(Comparison(comparison.field, "=", comparison.text)):
@@ -114,7 +133,7 @@ class Evidence:
         if keyword := _FOREIGN_WORDS.get(comparison.text):
             message = translatable("{name} was taken as text, which no record has. Write {nearest}, or put the text in quotes: {text}")
             raise FilterError(message.format(name=comparison.text, nearest=keyword, text=quote(comparison.text)))
-        message = translatable("A filter cannot compare two fields. If {name} is text, put it in quotes: {text}")
+        message = translatable("{name} was taken as text. A field starts with key, value or headers. If it is text, use quotes: {text}")
         raise FilterError(message.format(name=comparison.text, text=quote(comparison.text)))
 
     def _check_type(self, comparison: Comparison) -> None:
@@ -171,11 +190,11 @@ class Evidence:
 
 def needs_evidence(comparison: Comparison) -> bool:
     """Whether records could show that a comparison has a typo."""
-    return any(paths_in(comparison.field)) or comparison.field == "key" or _is_doubtful_word(comparison)
+    return any(paths_in(comparison.field)) or comparison.field == "key" or bool(comparison.other) or _is_doubtful_word(comparison)
 
 
 def _is_doubtful_word(comparison: Comparison) -> bool:
-    return not comparison.is_quoted and (comparison.text in _FOREIGN_WORDS or _FIELD_AS_TEXT.match(comparison.text) is not None)
+    return not comparison.is_quoted and (comparison.text in _FOREIGN_WORDS or _FOREIGN_FIELD.match(comparison.text) is not None)
 
 
 def _elsewhere(path: Path, samples: list[Any]) -> str:

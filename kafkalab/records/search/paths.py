@@ -5,6 +5,7 @@ from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
+from kafkalab.records.search.steps import opened
 from kafkalab.records.search.syntax import QUOTED, member_path
 
 ELEMENTS: Final = "[*]"
@@ -33,6 +34,7 @@ class Path(NamedTuple):
         """Return everything at this path, including nulls, given the data of its root."""
         level = [data]
         for step in self.steps:
+            level = list(map(opened, level))
             if step == ELEMENTS:
                 level = [element for found in level if isinstance(found, list) for element in found]
             else:

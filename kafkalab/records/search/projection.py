@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from typing import Any
 
 from kafkalab.common.texts import translatable
-from kafkalab.records.decoding import Decoder, Side
+from kafkalab.records.decoding import Decoder
 from kafkalab.records.record import ListedRecord, TransactionStatus
-from kafkalab.records.search.fields import Fields
-from kafkalab.records.search.steps import MISSING, UNDECODABLE, Absent, follow, split_field
-from kafkalab.records.search.syntax import FIELDS, FilterError, is_field
-from kafkalab.records.search.undecodable import is_opaque
+from kafkalab.records.search.fields import Fields, Getter
+from kafkalab.records.search.sides import SideReader
+from kafkalab.records.search.steps import MISSING, UNDECODABLE, Absent
+from kafkalab.records.search.syntax import FIELDS, FilterError, is_field, mentions
 
 __all__ = ["MISSING", "UNDECODABLE", "Absent", "project"]
 
@@ -27,27 +27,33 @@ def project(records: Sequence[ListedRecord], paths: Sequence[str], decoder: Deco
     :raises FilterError: if a path is invalid, even if there are no records.
     """
     fields = Fields(decoder)
-    return [_column(records, path, fields, decoder) for path in paths]
+    readers = [_cell_reader(path, fields) for path in paths]
+    # Each record is decoded once for all paths, because the fields remember the latest one.
+    rows = [[read(record) for read in readers] for record in records]
+    return [list(column) for column in zip(*rows, strict=True)] if rows else [[] for _ in paths]
 
 
-def _column(records: Sequence[ListedRecord], path: str, fields: Fields, decoder: Decoder) -> list[Any]:
+def _cell_reader(path: str, fields: Fields) -> Getter:
     if not is_field(path):
         message = translatable("“{name}” is not a field. Write a path such as value.status, which starts with one of: {names}")
         raise FilterError(message.format(name=path[:100], names=", ".join(FIELDS)))
-    root, steps, rest = split_field(path)
-    if rest:
-        return [MISSING if data is None else data for data in map(fields.getter(path), records)]
-    if root == "headers" and steps and '"' not in path and "[" not in path:
-        steps = (".".join(map(str, steps)),)
-    get = fields.getter(root)
-    if root not in ("key", "value"):
-        return [follow(get(record), steps) for record in records]
-    side: Side = "key" if root == "key" else "value"
-    return [UNDECODABLE if _is_undecodable(record, side, decoder) else follow(get(record), steps) for record in records]
+    read = fields.reader(path)
+    sides = [side for name, side in fields.sides.items() if mentions(path, name)]
+    if not sides:
+        return read
+    if path in fields.sides:
+        return lambda record: UNDECODABLE if _is_unreadable(record) or sides[0].problem(record) else read(record)
+
+    def read_member(record: ListedRecord) -> Any:
+        data = read(record)
+        return UNDECODABLE if data is MISSING and _may_have_it(record, sides) else data
+
+    return read_member
 
 
-def _is_undecodable(record: ListedRecord, side: Side, decoder: Decoder) -> bool:
-    if record.transaction_status is TransactionStatus.UNREADABLE:
-        return True
-    decoded = decoder.decode(record, side)
-    return decoded is not None and bool(decoded.problem) and is_opaque(decoded)
+def _is_unreadable(record: ListedRecord) -> bool:
+    return record.transaction_status is TransactionStatus.UNREADABLE
+
+
+def _may_have_it(record: ListedRecord, sides: list[SideReader]) -> bool:
+    return _is_unreadable(record) or any(side.hides_fields(record) for side in sides)

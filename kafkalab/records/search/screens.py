@@ -13,11 +13,14 @@ from itertools import compress, repeat
 from typing import Any, Final
 
 from kafkalab.analysis.schema_ids import HEADER_NAMES
-from kafkalab.records.formats.schema import schema_id_of
+from kafkalab.records.formats.compressed import MAGICS
+from kafkalab.records.formats.frames import FRAME_STARTS, may_be_framed
+from kafkalab.records.formats.picking import UNREAD
 from kafkalab.records.search.columns import Batch, Columns
 from kafkalab.records.search.comparing import Order
-from kafkalab.records.search.members import UNREAD, MemberReader
+from kafkalab.records.search.sides import SideReader
 from kafkalab.records.search.sieves import NOWHERE, Sieve
+from kafkalab.records.search.steps import MISSING, Step, follow_all
 
 Verdict = tuple[int, int]
 """The result of a search prefilter, as two bit masks. The first marks the records that definitely match, and the second marks the records
@@ -35,6 +38,8 @@ UNDECIDED_FRACTION_MAX: Final = 0.05
 """The maximum fraction of records for which a batch-level check may be inconclusive. Those records must be tested individually, which is
 ten times slower.
 """
+_SUSPECT_BYTES: Final = bytes(byte in FRAME_STARTS or any(magic[0] == byte for magic in MAGICS) for byte in range(256))
+"""A translation table that marks the bytes with which a schema id or compressed data can start."""
 
 
 def survivors(screen: Screen, columns: Columns) -> list[int]:
@@ -119,25 +124,30 @@ def of_null(side: str) -> Screen:
     return screen
 
 
-def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> Screen:
-    """Build a fast search filter that tests one JSON field in each record. ``names`` is the path to the field."""
-    reader = MemberReader(names[0])
+def of_member(side: SideReader, steps: Sequence[Step], fits: Callable[[Any], bool]) -> Screen:
+    """Build a fast search filter that tests one field in each record. The reader must want that field."""
 
     def screen(columns: Columns) -> Verdict:
-        payload = columns.located.payload
-        found = reader.read([payload[begin:end] for begin, end in zip(*columns.spans(side), strict=True)])
-        # If all records have the same value, test it only once. A field such as a status or a currency often stays the same for thousands
-        # of records.
-        if len(names) == 1 and found and type(found[0]) is str and found.count(found[0]) == len(found):
-            return HOLDS if fits(found[0]) else FAILS
-        unknown = _mask(map(operator.is_, found, repeat(UNREAD)))
-        for name in names[1:]:
-            found = [member.get(name) if type(member) is dict else None for member in found]
+        picked = side.picked_columns(columns)
+        found = follow_all(picked, steps)
+        # Test each string only once. A field such as a status or a currency has few values in thousands of records.
         by_text = {text: fits(text) for text in {member for member in found if type(member) is str}}
-        return _without_unknown(
-            _verdict_from_flags([by_text[member] if type(member) is str else member is not UNREAD and fits(member) for member in found]),
-            unknown,
-        )
+        flags = [by_text[member] if type(member) is str else fits(None if member is MISSING else member) for member in found]
+        return _without_unknown(_verdict_from_flags(flags), _mask(map(operator.is_, picked, repeat(UNREAD))))
+
+    return screen
+
+
+def of_members(left: tuple[SideReader, Sequence[Step]], right: tuple[SideReader, Sequence[Step]], fits: Order) -> Screen:
+    """Like :func:`of_member`, for a comparison of two fields. ``fits`` receives ``MISSING`` for a missing field."""
+
+    def screen(columns: Columns) -> Verdict:
+        found, unknown = [], 0
+        for side, steps in (left, right):
+            picked = side.picked_columns(columns)
+            found.append(follow_all(picked, steps))
+            unknown |= _mask(map(operator.is_, picked, repeat(UNREAD)))
+        return _without_unknown(_verdict_from_flags(map(fits, *found, strict=True)), unknown)
 
     return screen
 
@@ -156,22 +166,53 @@ def of_sieve(sieve: Sieve) -> Screen:
     return screen
 
 
-def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
-    """Wrap a batch-level check so that it is inconclusive for records with a schema id in a prefix or a header. These records must be
-    decoded before they can be searched, because their bytes differ from the displayed text.
+def unless_encoded(screen: Screen, sides: Sequence[str], otherwise: Screen | None = None) -> Screen:
+    """Restrict a check of the stored bytes to the records for which those are the displayed text.
+
+    :param otherwise: decides about the records whose key or value, depending on ``sides``, is compressed or has a schema id.
     """
 
     def guarded(columns: Columns) -> Verdict:
-        framed = 0
+        encoded = 0
         for side in sides:
-            if HEADER_NAMES[side].encode() in columns.located.payload:
-                return UNKNOWN
-            framed |= _mask(
-                [schema_id_of(content) is not None if content and not content[0] else False for content in columns.contents(side)]
-            )
-        return _without_unknown(screen(columns), framed)
+            encoded |= _encoded(columns, side)
+        holds, fails = UNKNOWN if encoded == ALL else _without_unknown(screen(columns), encoded)
+        if encoded and otherwise is not None:
+            other_holds, other_fails = otherwise(columns)
+            return holds | other_holds, fails | other_fails
+        return holds, fails
 
     return guarded
+
+
+def unless_undecodable(screen: Screen, sides: Sequence[SideReader]) -> Screen:
+    """Make a check inconclusive for each record that has a key or value for which ``SideReader.problem`` may give a reason."""
+
+    def guarded(columns: Columns) -> Verdict:
+        doubtful = 0
+        for side in sides:
+            suspects = _encoded(columns, side.side) if side.is_verbatim else ALL
+            if suspects and side.picker is not None:
+                suspects &= _mask(map(operator.is_, side.picked_columns(columns), repeat(UNREAD)))
+            doubtful |= suspects
+        return _without_unknown(screen(columns), doubtful)
+
+    return guarded
+
+
+def _encoded(columns: Columns, side: str) -> int:
+    """Mark the records whose key or value is compressed, or has a schema id in a prefix or a header."""
+    if side not in columns.encoded:
+        columns.encoded[side] = _find_encoded(columns, side)
+    return columns.encoded[side]
+
+
+def _find_encoded(columns: Columns, side: str) -> int:
+    if HEADER_NAMES[side].encode() in columns.located.payload:
+        return ALL
+    if 1 not in columns.first_bytes(side).translate(_SUSPECT_BYTES):
+        return 0
+    return _mask([content is not None and (may_be_framed(content) or content.startswith(MAGICS)) for content in columns.contents(side)])
 
 
 def negated(screen: Screen | None) -> Screen | None:

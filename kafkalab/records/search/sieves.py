@@ -37,6 +37,8 @@ def spellings(text: str) -> set[bytes]:
         found |= {
             re.sub(signs, lambda sign: f"\\u{ord(sign[0][-1]):04x}", escaped) for signs in ("[<>&]", "[<>&=']", r"""[<>&'+`]|\\["]""")
         }
+    if not text.isascii():
+        found.add(json.dumps(json.dumps(text)[1:-1])[1:-1])  # As JSON inside a string.
     return {spelling.encode(errors="replace") for spelling in found}
 
 
@@ -79,6 +81,11 @@ def exactly(needle: bytes) -> Sieve:
 ESCAPES: Final = exactly(b"\\u")
 
 
+def rare_bytes(needles: Iterable[bytes]) -> Sieve:
+    """Like :func:`any_of`, but several times faster for a few needles, because RE2 finds a single literal with ``memchr``."""
+    return either([any_of([needle]) for needle in needles])
+
+
 def matching(pattern: Any) -> Sieve:
     """Build a prefilter that searches the raw bytes for a compiled RE2 pattern. The pattern must not contain anchors."""
 
@@ -115,7 +122,9 @@ def json_number(name: str, holds: Order, limit: int | Decimal) -> Sieve:
             failing += [rf"{head}[{digit + 1}-9]\d{{{rest}}}" for head, digit, rest in places if digit < 9]
             failing.append(rf"\d{{{len(digits) + 1},}}")
     ruled_out = rf": ?(?:{'|'.join(failing)})(?:[,}}\s]|\.\d{{1,6}}[,}}\s])"
-    pattern = re.compile(rf'"{re.escape(name)}"(?!{ruled_out})(?:: ?(-?\d+(?:\.\d+)?)[,}}\s])?'.encode())
+    # In JSON inside a string, a backslash follows the name.
+    name = re.escape(name)
+    pattern = re.compile(rf'{name}(?:\\|(?<="{name})"(?!{ruled_out})(?:: ?(-?\d+(?:\.\d+)?)[,}}\s])?)'.encode())
 
     def sieve(data: bytes) -> Finder:
         def find(at: int) -> int:

@@ -4,10 +4,10 @@ import json
 import re
 from collections.abc import Sequence
 from enum import Enum
+from itertools import takewhile
 from typing import Any, Final
 
 from kafkalab.records.exact_json import JsonError, read_json
-from kafkalab.records.formats.plain import PARSED_BYTES_MAX
 from kafkalab.records.search.syntax import FIELDS, QUOTED
 
 Step = str | int
@@ -46,9 +46,14 @@ def split_field(field: str) -> tuple[str, tuple[Step, ...], str]:
     return root[0], tuple(steps), field[at:]
 
 
+def leading_names(steps: Sequence[Step]) -> tuple[str, ...]:
+    """Return the steps before the first index."""
+    return tuple(map(str, takewhile(lambda step: isinstance(step, str), steps)))
+
+
 def opened(data: Any) -> Any:
     """Return the object or array that a string holds as JSON. Return any other data as it is."""
-    if not isinstance(data, str) or len(data) > PARSED_BYTES_MAX or not _EMBEDDED.match(data):
+    if not isinstance(data, str) or not _EMBEDDED.match(data):
         return data
     try:
         # A value that was serialized twice is a JSON string, whose content is JSON again.
@@ -58,12 +63,17 @@ def opened(data: Any) -> Any:
     return data if isinstance(inner, str) else inner
 
 
+def follow_all(column: list[Any], steps: Sequence[Step]) -> list[Any]:
+    """Like :func:`follow` for each cell, but several times faster."""
+    for step in steps:
+        column = [data.get(step, MISSING) if type(data) is dict else follow(data, (step,)) for data in column]
+    return column
+
+
 def follow(data: Any, steps: Sequence[Step]) -> Any:
     """Return the data at the end of the steps, or ``MISSING``. A step into a string opens the JSON in it."""
     for step in steps:
         if type(data) is not dict:
-            if data is UNDECODABLE:
-                return data
             data = opened(data)
         if isinstance(step, str):
             data = data.get(step, MISSING) if isinstance(data, dict) else MISSING

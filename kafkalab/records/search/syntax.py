@@ -1,12 +1,12 @@
 """Parses a search filter. A filter is either plain text or conditions such as ``value.amount > 100 and key ~ "^eu-"``.
 
-The left side of a comparison is a JMESPath expression. No part of a filter can access Python objects.
+The left side of a comparison is a JMESPath expression, and the right side may be one. No part of a filter can access Python objects.
 """
 
 import json
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final
 
@@ -28,7 +28,7 @@ _GRAMMAR: Final = rf"""
 ?all_of: term (_AND term)*
 ?term: _NOT term -> none_of
      | "(" any_of ")"
-     | FIELD OPERATOR (STRING | REGEX | WORD) -> comparison
+     | FIELD OPERATOR (STRING | REGEX | OTHER_FIELD | WORD) -> comparison
      | (STRING | REGEX) -> anywhere
 _OR: /or\b|\|\|/i
 _AND: /and\b|&&/i
@@ -37,6 +37,7 @@ FIELD: /{_FIELD}/
 OPERATOR: /{_OPERATOR}/
 STRING.2: /{QUOTED}|'[^']*'/
 REGEX.2: /\/(?:[^\/\\]|\\.)+\/i?(?![^\s)])/
+OTHER_FIELD.2: /(?!(?:producer|transaction|dead_letter|headers)(?![.\[]))(?:{_FIELD})(?![^\s)])/
 WORD: /[^\s()"'=<>~][^\s()]*/
 %ignore /\s+/
 """
@@ -56,6 +57,14 @@ class Comparison:
     text: str
     is_quoted: bool = True
     """Whether the text was quoted. Unquoted text may be interpreted as a number, true, false or null."""
+    other: str = ""
+    """The field that the text names, if any. ``=`` also matches the text itself, which may be a file name such as ``key.pem``."""
+    equates_missing: bool = False
+    """Whether a missing field counts as null in a comparison of two fields, so that ``!=`` skips the records that have neither."""
+
+    def reads(self, side: str) -> bool:
+        """Whether the result may depend on the "key" or the "value"."""
+        return not self.field or mentions(f"{self.field} {self.other}", side)
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +101,11 @@ def comparisons(node: Comparison | Junction) -> Iterator[Comparison]:
     else:
         for part in node.parts:
             yield from comparisons(part)
+
+
+def mentions(field: str, root: str) -> bool:
+    """Whether a field's expression reads a root, such as "value"."""
+    return re.search(rf"(?<![\w.\"'-]){root}\b", field) is not None
 
 
 def is_field(text: str) -> bool:
@@ -158,13 +172,17 @@ def _node(tree: Tree[Any], depth: int) -> Comparison | Junction:
         field, operator, literal = children
         positive = {"==": "=", "!=": "=", "=~": "~", "!~": "~", "contains": ":"}.get(operator, str(operator))
         comparison = _comparison(str(field), positive, literal)
-        return Junction("none_of", (comparison,)) if operator.startswith("!") else comparison
+        if not operator.startswith("!"):
+            return comparison
+        return Junction("none_of", (replace(comparison, equates_missing=bool(comparison.other)),))
     return Junction(str(tree.data), tuple(_node(child, depth + 1) for child in children))
 
 
 def _comparison(field: str, operator: str, literal: Token) -> Comparison:
     if literal.type == "REGEX" and operator == "~":
         return Comparison(field, operator, "(?i)" + literal[1:-2] if literal.endswith("i") else literal[1:-1])
+    if literal.type == "OTHER_FIELD" and operator not in (":", "~"):
+        return Comparison(field, operator, str(literal), is_quoted=False, other=str(literal))
     if literal.type != "STRING":
         return Comparison(field, operator, str(literal), is_quoted=False)
     if literal.startswith('"') and operator != "~":

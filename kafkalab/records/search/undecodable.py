@@ -4,12 +4,12 @@ import re
 from collections.abc import Callable
 from typing import Final
 
-from kafkalab.analysis.schema_ids import PARTS
-from kafkalab.records.decoding import Decoder, Side
-from kafkalab.records.formats import Decoded, FormatKind
-from kafkalab.records.formats.frames import has_schema_id
-from kafkalab.records.record import ListedRecord
-from kafkalab.records.search.filters import Filter, compile_node, passing_framed
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.record import ListedRecord, TransactionStatus
+from kafkalab.records.search import screens
+from kafkalab.records.search.fields import Fields
+from kafkalab.records.search.filters import Filter, compile_for
+from kafkalab.records.search.sides import SideReader
 from kafkalab.records.search.syntax import Comparison, Junction, comparisons
 
 _HEX: Final = re.compile(r"[0-9a-f]{2}(?: [0-9a-f]{2})+")
@@ -18,62 +18,75 @@ _Verdict = Callable[[ListedRecord], bool | None]
 
 
 class CautiousFilter:
-    """A filter that also selects the records that it cannot test, because their schema is unavailable or their data does not fit it."""
+    """A filter that notices the records that it cannot test. Not thread-safe.
+
+    Their schema is unavailable, their data does not fit it, or they cannot be decompressed.
+    """
 
     def __init__(self, node: Comparison | Junction, decoder: Decoder, now_ms: int) -> None:
-        self._decoder = decoder
+        self._fields = Fields(decoder)
         self._now_ms = now_ms
-        self._sides = [side for side in PARTS if any(_needs_decoding(comparison, side) for comparison in comparisons(node))]
-        self._plain = compile_node(node, decoder, now_ms)
+        needs_schema = [side for side in self._fields.sides.values() if any(_needs_schema(part, side) for part in comparisons(node))]
+        self._sides = [side for side in self._fields.sides.values() if any(part.reads(side.side) for part in comparisons(node))]
+        self._plain = quick = compile_for(self._fields, node, now_ms, as_screen=bool(needs_schema))
         self._verdict = self._compile(node)
-        self.filter: Filter = self._plain
+        if needs_schema and quick.screen is not None:
+            quick = quick._replace(screen=screens.unless_undecodable(quick.screen, needs_schema))
+        self.filter: Filter = quick._replace(test=self._may_match)
         """Selects the matches, and the records for which :meth:`problem` gives a reason."""
-        if self._sides:
-            self.filter = passing_framed(self._plain, self._sides)._replace(test=self._may_match)
+        self.counting: Filter = quick._replace(test=self._count_and_match)
+        """Selects what :meth:`matches` does, and keeps :attr:`undecodable` up to date."""
+        self.undecodable = 0
+        """How many of the records that :attr:`counting` has been given have a :meth:`problem`. Aborted records are left out."""
 
     def problem(self, record: ListedRecord) -> str:
         """Return the reason why a record cannot be tested, or an empty string if it can."""
-        problems = [decoded.problem for side in self._sides if (decoded := self._failed(record, side))]
-        return problems[0] if problems and self._verdict(record) is None else ""
+        for side in self._sides:
+            if reason := side.problem(record):
+                return reason if self._verdict(record) is None else ""
+        return ""
 
     def matches(self, record: ListedRecord) -> bool:
         """Test a record as the Records tab does, where the fields of undecodable data are null."""
         return self._plain.test(record)
 
     def _may_match(self, record: ListedRecord) -> bool:
-        if any(self._failed(record, side) for side in self._sides):
-            return self._verdict(record) is not False
+        return self._plain.test(record) or bool(self.problem(record))
+
+    def _count_and_match(self, record: ListedRecord) -> bool:
+        if record.transaction_status is not TransactionStatus.ABORTED and self.problem(record):
+            self.undecodable += 1
         return self._plain.test(record)
 
-    def _failed(self, record: ListedRecord, side: Side) -> Decoded | None:
-        content = record.key if side == "key" else record.value
-        if not content or not record.is_data or not has_schema_id(content, record.headers, side):
-            return None
-        decoded = self._decoder.decode(record, side)
-        return decoded if decoded and decoded.problem and is_opaque(decoded) else None
-
     def _compile(self, node: Comparison | Junction) -> _Verdict:
-        if isinstance(node, Comparison):
-            test = compile_node(node, self._decoder, self._now_ms).test
-            sides = [side for side in PARTS if _needs_decoding(node, side)]
-            return lambda record: None if any(self._failed(record, side) for side in sides) else test(record)
-        parts = list(map(self._compile, node.parts))
-        return lambda record: _combined(node.kind, [part(record) for part in parts])
+        if isinstance(node, Junction):
+            parts = list(map(self._compile, node.parts))
+            return lambda record: _combined(node.kind, [part(record) for part in parts])
+        test = compile_for(self._fields, node, self._now_ms).test
+        decoded = [side for side in self._sides if _needs_schema(node, side)]
+        searched = [side for side in self._sides if node.reads(side.side) and not _is_about_bytes(node)]
+
+        def verdict(record: ListedRecord) -> bool | None:
+            if any(side.problem(record) for side in decoded):
+                return None
+            if test(record):
+                return True
+            # Text can be found without a schema, but not in compressed bytes.
+            return None if any(side.is_compressed(record) and side.problem(record) for side in searched) else False
+
+        return verdict
 
 
-def is_opaque(decoded: Decoded) -> bool:
-    """Whether the data is binary and has no field names: either hex, or Protobuf with field numbers only."""
-    if decoded.choice.kind not in (FormatKind.HEX, FormatKind.PROTOBUF_FIELDS):
-        return False
-    return isinstance(decoded.data, str) or (isinstance(decoded.data, dict) and all(map(str.isdigit, decoded.data)))
-
-
-def _needs_decoding(comparison: Comparison, side: Side) -> bool:
-    if comparison.field != side:
+def _needs_schema(comparison: Comparison, side: SideReader) -> bool:
+    if comparison.field != side.side or comparison.other:
         # Protobuf field numbers need no schema.
-        return re.search(rf"(?<![\w.\"']){side}\b(?!\.\d)", comparison.field) is not None
-    is_null = comparison.text == "null" and not comparison.is_quoted
-    return comparison.operator not in (":", "~") and not is_null and not _HEX.fullmatch(comparison.text)
+        return re.search(rf"(?<![\w.\"']){side.side}\b(?!\.\d)", f"{comparison.field} {comparison.other}") is not None
+    return comparison.operator not in (":", "~") and not _is_about_bytes(comparison)
+
+
+def _is_about_bytes(comparison: Comparison) -> bool:
+    is_null = comparison.text == "null" and not comparison.is_quoted and comparison.operator == "="
+    return is_null or _HEX.fullmatch(comparison.text) is not None
 
 
 def _combined(kind: str, verdicts: list[bool | None]) -> bool | None:

@@ -10,11 +10,12 @@ from typing import Any, Final
 from kafkalab.analysis.dead_letters import DeadLetter
 from kafkalab.analysis.schema_ids import HEADER_NAMES
 from kafkalab.analysis.trace.results import FieldPart, TracedField
-from kafkalab.records.exact_json import JsonError, read_json, write_json
+from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats import Decoded, FormatError, FormatKind, guess, open_format
 from kafkalab.records.formats.opening import SchemaFormat
 from kafkalab.records.reading.shown import CELL_CHARACTERS
 from kafkalab.records.record import ListedRecord
+from kafkalab.records.search.steps import opened
 
 FIELDS_MAX: Final = 48
 """The limit for each of a record's key, value and headers. The outermost fields are kept."""
@@ -113,10 +114,7 @@ def _leaves(part: FieldPart, root: _Path, document: Any) -> Iterator[TracedField
 
 def _unwrapped(data: Any) -> Any:
     """Parse a string that holds a JSON object, as the payload of an envelope often does."""
-    if isinstance(data, str) and data.startswith("{") and len(data) <= EMBEDDED_JSON_MAX:
-        with suppress(JsonError):
-            return read_json(data)
-    return data
+    return opened(data) if isinstance(data, str) and data.startswith("{") and len(data) <= EMBEDDED_JSON_MAX else data
 
 
 def _text_of(data: Any) -> str:

@@ -10,7 +10,8 @@ from kafkalab.analysis.dead_letters import dead_letter_of
 from kafkalab.analysis.failure_headers import OFFSET_MARKS
 from kafkalab.analysis.schema_ids import HEADER_NAMES, PARTS, schema_header
 from kafkalab.records.decoding import Decoder, Side
-from kafkalab.records.formats import Decoded, FormatError, FormatKind, guess, open_format
+from kafkalab.records.formats import Decoded, FormatError, guess, open_format
+from kafkalab.records.formats.compressed import MAGICS
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, GLUE_ZLIB
 from kafkalab.records.formats.opening import SchemaFormat
 from kafkalab.records.formats.schema import FRAME_BYTES, schema_id_of
@@ -21,14 +22,17 @@ from kafkalab.records.search.comparing import text_of
 from kafkalab.records.search.filters import Filter
 from kafkalab.records.search.screens import Verdict
 from kafkalab.records.search.sieves import Sieve
+from kafkalab.records.search.steps import opened
 from kafkalab.records.search.syntax import member_path
 from kafkalab.records.tracing.values import WholeValue
 
 MATCHES_MAX: Final = 5
 SCHEMAS_MAX: Final = 1_000
+REMEMBERED_MAX: Final = 10_000
+"""How many undecodable records of a topic are remembered, so that they count once even if a partition is searched again."""
 DEAD_LETTER_MARKS: Final = frozenset(mark.encode() for mark in OFFSET_MARKS)
 """Every dead letter that gives the position of its original contains one of these."""
-_COMPRESSED: Final = (CONTAINER_MAGIC, GLUE_ZLIB)
+_COMPRESSED: Final = (CONTAINER_MAGIC, GLUE_ZLIB, *MAGICS)
 """The prefixes of keys and values that have their own compression."""
 
 
@@ -48,6 +52,10 @@ class ValueMatcher:
         self._value, self._decoder = value, decoder
         self._field = _plain_name(field)
         self._defines_symbol: dict[object, bool] = {}
+        self._counted: set[tuple[int, int]] = set()
+        self._last_counted = -1, -1
+        self.undecodable = 0
+        """The number of records that may hold the value, but could not be decoded."""
 
     def prefiltered(self, unfiltered: Filter, sieve: Sieve) -> Filter:
         """Add the fastest check that cannot miss a match. ``sieve`` comes from :func:`sieve_for`."""
@@ -74,10 +82,20 @@ class ValueMatcher:
     def _paths(self, record: ListedRecord) -> Iterator[str]:
         for side, content in zip(PARTS, (record.key, record.value), strict=True):
             if content and self._may_hold(record, side, content) and (decoded := self._decoder.decode(record, side)) is not None:
-                yield from self._paths_in(decoded, content, side, side)
+                if decoded.problem and decoded.is_opaque:
+                    self._count_undecodable(record)
+                yield from self._paths_in(decoded, side, side)
         for name, content in record.headers:
             if content and self._has_form(content) and not self._is_error_detail(record, name):
-                yield from self._paths_in(guess(content), content, member_path("headers", name), name)
+                yield from self._paths_in(guess(content), member_path("headers", name), name)
+
+    def _count_undecodable(self, record: ListedRecord) -> None:
+        position = record.partition, record.offset
+        if position != self._last_counted and position not in self._counted:
+            self.undecodable += 1
+            self._last_counted = position
+            if len(self._counted) < REMEMBERED_MAX:
+                self._counted.add(position)
 
     def _is_error_detail(self, record: ListedRecord, header: str) -> bool:
         """Whether a number in a header is only the partition, offset or line number of a failure."""
@@ -102,7 +120,7 @@ class ValueMatcher:
             decoded = self._decoder.decode(record, side)
             used = None if decoded is None else open_format(decoded.choice)
             if not isinstance(used, SchemaFormat):
-                return False
+                return decoded is not None and bool(decoded.problem)
             if len(self._defines_symbol) >= SCHEMAS_MAX:
                 self._defines_symbol.clear()
             try:
@@ -120,14 +138,15 @@ class ValueMatcher:
         schema_ids = filter(None, map(schema_id_of, prefixes))
         return screens.UNKNOWN if any(self._defines_symbol.get((side, schema_id), True) for schema_id in schema_ids) else screens.FAILS
 
-    def _paths_in(self, decoded: Decoded, content: bytes, path: str, name: str) -> Iterator[str]:
-        if decoded.choice.kind is FormatKind.HEX and isinstance(decoded.data, str):
-            if self._is_wanted(name) and self._value.is_in_bytes(content):
+    def _paths_in(self, decoded: Decoded, path: str, name: str) -> Iterator[str]:
+        if decoded.is_hex:
+            if self._is_wanted(name) and self._value.is_in_bytes(bytes.fromhex(decoded.data)):
                 yield path
             return
         pending: list[tuple[Any, tuple[str, ...]]] = [(decoded.data, ())]
         while pending:
             data, names = pending.pop()
+            data = opened(data)
             if isinstance(data, dict):
                 pending += [(child, (*names, str(member))) for member, child in reversed(data.items())]
             elif isinstance(data, list):

@@ -116,9 +116,9 @@ class TraceSearch:
         progress = coverage.topic_count, coverage.searched, coverage.total, is_searching
         longer_values = () if records else tuple(sorted(self._longer_values)[:LONGER_VALUES_MAX])
         problems = coverage.problems(self._subject.record and self._subject.record.topic)
-        return Trace(
-            self._subject, records, *progress, self.is_truncated, problems, longer_values, coverage.older_offsets, coverage.is_over_budget
-        )
+        trace = Trace(self._subject, records, *progress, self.is_truncated, problems, longer_values)
+        undecodable = sum(matcher.undecodable for matcher in self._matchers.values())
+        return trace._replace(older_offsets=coverage.older_offsets, is_over_budget=coverage.is_over_budget, undecodable=undecodable)
 
     def round(self) -> Iterator[None]:
         """Search the records that have not been searched yet, newest first. Yields often, so that the caller can report progress.

@@ -128,7 +128,7 @@ class UsualValues:
         if newest is None or kind_of(value, ()) is not ValueKind.JSON or self.kind in (None, ValueKind.JSON, ValueKind.TEXT):
             return None
         decoded = self._decoder.decode(newest, "value")
-        if decoded is None or not isinstance(decoded.data, dict | list):
+        if decoded is None or decoded.compression or not isinstance(decoded.data, dict | list):
             return None
         try:
             encoded = open_format(decoded.choice).encode(value.decode())

@@ -95,6 +95,89 @@ def test_what_a_filter_finds(text, offsets):
     assert found(text) == offsets
 
 
+CHANGES = [
+    Record(
+        0,
+        5000,
+        b"7",
+        b'{"id": 7, "old": {"state": "PAID", "sum": 1.50, "tags": [1, 2]}, "new": {"state": "PAID", "sum": 1.5, "tags": [1, 2]}}',
+    ),
+    Record(
+        1,
+        5000,
+        b"8",
+        b'{"id": 9, "old": {"state": "PAID", "sum": 2, "tags": [1, 2]}, "new": {"state": "SENT", "sum": "10", "tags": [2, 3]}}',
+    ),
+    Record(2, 5000, b"9", b'{"id": true, "old": null, "new": {"state": "NEW"}, "kind": "size"}', (("state", b"NEW"),)),
+    Record(3, 5000, None, b'{"file": "value.txt", "kind": "key", "from": "2026-03-01T10:00:00+09:00", "to": "2026-03-01T02:00:00Z"}'),
+    Record(4, 5000, None, b'{"a": 99999999999999.99, "b": 99999999999999.98, "kind": null, "file": "value[x]"}'),
+    Record(5, 5000, b"1", None),
+]
+
+
+@pytest.mark.parametrize(
+    ("text", "offsets"),
+    {
+        "value.old.state = value.new.state": [0],
+        "value.old.state != value.new.state": [1, 2],
+        "(value.old.sum == value.new.sum)": [0],
+        "value.old.sum < value.new.sum": [1],
+        "value.old.state < value.new.state": [1],
+        "value.old.tags != value.new.tags": [1],
+        "value.old = value.new": [0],
+        "value.old.sum = value.new.tags": [1],
+        "value.new.tags > value.old.sum": [0, 1],
+        "value.a > value.b and value.a != value.b": [4],
+        "value.from < value.to": [3],
+        "key = value.id": [0],
+        "value.id = key": [0],
+        'headers.state = value.new."state"': [2],
+        "length(value.old.tags) = length(value.new.tags)": [0, 1],
+        "offset < value.id": [0, 1],
+        "value.new.state > value.nothing": [],
+        # These have always compared with text.
+        "value.file = value.txt": [3],
+        "value.file = value[x]": [4],
+        "value.kind = key": [3],
+        "value.kind = size": [2],
+        "value.kind < size": [3],
+        'value.old.state = "value.new.state"': [],
+        "value.file : value.t": [3],
+    }.items(),
+)
+def test_a_filter_compares_two_fields(text, offsets):
+    assert found(text, CHANGES) == offsets
+
+
+INNER = {"amount": 12.5, "city": "서울", "items": [{"sku": "LAMP"}, {"sku": "DESK"}]}
+EMBEDDED = [
+    Record(0, 0, None, json.dumps({"payload": json.dumps(INNER)}).encode()),
+    Record(1, 0, None, json.dumps({"payload": json.dumps(INNER)}).replace('\\"', "\\u0022").encode()),
+    Record(2, 0, None, json.dumps(json.dumps({"payload": INNER})).encode()),
+    Record(3, 0, None, b'{"payload": "{broken"}', (("meta", json.dumps(INNER).encode()),)),
+]
+
+
+@pytest.mark.parametrize(
+    ("text", "offsets"),
+    {
+        "value.payload.amount > 12": [0, 1, 2],
+        "value.payload.amount < 12": [],
+        "value.payload.city = 서울": [0, 1, 2],
+        "value.payload.items[1].sku = DESK": [0, 1, 2],
+        "value.payload.items[*].sku = LAMP": [0, 1, 2],
+        "length(value.payload.items) = 2": [0, 1, 2],
+        "value.payload.* = 12.5": [0, 1, 2],
+        "headers.meta.amount = 12.5": [3],
+        "서울": [0, 1, 2, 3],
+        "type(value.payload) = string": [0, 1, 3],
+        'value.payload = "{broken"': [3],
+    }.items(),
+)
+def test_a_path_into_a_string_opens_its_json(text, offsets):
+    assert found(text, EMBEDDED) == offsets
+
+
 def test_the_search_sees_what_the_chosen_format_shows():
     assert found("fe 20 7", decoder=Decoder("t", value_format=FormatChoice(FormatKind.HEX))) == [3]
 

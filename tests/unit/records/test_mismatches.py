@@ -93,7 +93,7 @@ def test_the_right_spelling_is_suggested(text, suggestion):
 @pytest.mark.parametrize(
     "text",
     [
-        *("value.total > value.limit", "value.order_id = key", "length(value.items) = value.total", "value.total > limit"),
+        *("value.total > value.limit", "value.total != value.totl", "value.total = $.total", "value.total > limit"),
         *("value.status > 5", "value.gift > 0", "value.total.net = 1", "value.customer[0].id = 3", "value.tags.first = a"),
     ],
 )
@@ -185,6 +185,11 @@ def test_a_schema_allows_map_keys_and_fields_that_no_record_has(schema_typo):
     assert schema_typo('value."status" = NEW') is None
 
 
+@pytest.mark.parametrize("text", ["value.order_id = key", "length(value.items) = value.total", "timestamp > value.at"])
+def test_two_existing_fields_can_be_compared(text):
+    assert typo(text) is None
+
+
 def test_wording(snapshot):
-    texts = ["value.totl < 0", "value.total.net = 1", "key = 1001", "value.status > 5", "value.coupon = None", "value.total > value.x"]
+    texts = ["value.totl < 0", "value.total.net = 1", "key = 1001", "value.status > 5", "value.coupon = None", "value.total > value.q"]
     assert [str(typo(text)) for text in (*texts, 'value.at = "2023-01-01T00:00:00Z"')] == snapshot

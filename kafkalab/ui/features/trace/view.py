@@ -10,7 +10,7 @@ from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
 from PySide6.QtWidgets import QLineEdit, QMenu, QProgressBar, QWidget
 
 from kafkalab.analysis.trace.results import LONGER_VALUES_MAX, VALUE_LENGTH_MAX, TraceSubject
-from kafkalab.analysis.trace.wording import limit_sentence
+from kafkalab.analysis.trace.wording import limit_sentence, undecodable_sentence
 from kafkalab.records.record import RecordSource
 from kafkalab.ui.features.trace.ledger_rows import ORDERS, LedgerRows
 from kafkalab.ui.features.trace.pane import ChosenRecord
@@ -334,7 +334,9 @@ class TraceView(StageView):
             row = self.picture.chosen
             return [self._ledger.problem] if self._ledger.problem and row is not None and row.record.is_lost else []
         trace, error = self.feed.trace, self.feed.activity_error
-        warnings = [tr_message(text) for text in (limit_sentence(trace), *trace.problems[:PROBLEMS_SHOWN]) if text]
+        warnings = [
+            tr_message(text) for text in (limit_sentence(trace), undecodable_sentence(trace), *trace.problems[:PROBLEMS_SHOWN]) if text
+        ]
         if len(trace.problems) > PROBLEMS_SHOWN:
             warnings.append(tr("Other partitions were not searched completely either."))
         if self.scope is not None:

@@ -117,7 +117,7 @@ def test_protobuf_is_shown_by_field_number():
     assert decoded.choice.kind is FormatKind.HEX
     assert AUTOMATIC.decode(b"\x08\x07").label == "hex" and FIELDS.decode(b"\x08\x07").data == {"1": 7}
     assert FIELDS.decode(b"\x0b\x10\x01\x0c").data == {"1": {"2": 1}}
-    assert FIELDS.decode(b"\0\0\0\0\x09\x02\x02\x08\x07")[::3] == ({"1": 7}, "Protobuf fields #9")
+    assert FIELDS.decode(b"\0\0\0\0\x09\x02\x02\x08\x07")[:4:3] == ({"1": 7}, "Protobuf fields #9")
 
 
 @pytest.mark.integration

@@ -14,7 +14,7 @@ from kafkalab.records.decoding import Decoder
 from kafkalab.records.formats import FormatChoice, FormatKind, RegistryAddress, automatic, open_format
 from kafkalab.records.formats.registry import registry_at
 from kafkalab.records.reading.scan import PartitionScan
-from kafkalab.records.record import Headers
+from kafkalab.records.record import Headers, ListedRecord
 from kafkalab.records.search.filters import Filter
 from kafkalab.records.tracing.matching import ValueMatcher, sieve_for
 from kafkalab.records.tracing.values import WholeValue, is_correlation_header
@@ -150,3 +150,19 @@ def test_a_record_that_cannot_be_decoded_is_searched_as_bytes(registry: Registry
 def test_only_ids_whose_last_part_is_the_value_are_suggested() -> None:
     text = r'{"a": "LR-63", "b": "see eu.order_63.", "c": "LR-163 LR-630 LR-63-1 1.63 -63", "d": "x\nLR-63"}'
     assert WholeValue("63").ids_in(text) == ["LR-63", "eu.order_63"]
+
+
+def test_a_field_of_json_inside_a_string_is_found():
+    value = json.dumps({"payload": json.dumps({"order_id": "ORD-7", "city": "서울"})}).encode()
+    assert found("ORD-7", [Record(0, 0, None, value)], field="orderId") == {0: ("value.payload.order_id",)}
+    assert found("서울", [Record(0, 0, None, value)]) == {0: ("value.payload.city",)}
+
+
+def test_each_undecodable_record_counts_once():
+    matcher = ValueMatcher(WholeValue("ORD-7"), "", Decoder("t"))
+    broken = b"\x1f\x8b\x08 broken \xff"
+    records = [(broken, broken), (None, b"\0\0\0\0\x63\x0aORD-7\xff"), (None, b"ORD-7"), (None, b"\xff\xfe")]
+    for _ in range(2):
+        for offset, (key, value) in enumerate(records):
+            matcher.matches(ListedRecord("t", 0, offset, 0, key, value))
+    assert matcher.undecodable == 2
