@@ -103,7 +103,7 @@ _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
         "has_uncounted_output": False,
         "unsaved_output_reason": "",
     },
-    Trace: {"older_offsets": 0, "is_over_budget": False},
+    Trace: {"older_offsets": 0, "is_over_budget": False, "undecodable": 0},
     TracedException: {"is_record_proven": False},
     TracedReader: {"skip_reason": "", "exception": None, "drop_reason": ""},
     TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},
