@@ -60,6 +60,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
     from kafkalab.lab.api import Lab
     from kafkalab.records.finding import TopicRecord
+    from kafkalab.records.table.results import FieldCounts, ValueCount
 
 __all__ = [
     "AddedRule",
@@ -68,6 +69,7 @@ __all__ = [
     "ConfigError",
     "DataDirInUse",
     "Errors",
+    "FieldCounts",
     "FilterWarning",
     "Finding",
     "GroupLedger",
@@ -94,6 +96,7 @@ __all__ = [
     "TracedField",
     "TracedReader",
     "TracedRecord",
+    "ValueCount",
     "__version__",
 ]
 _MODULES = (
@@ -109,6 +112,7 @@ _MODULES = (
     "kafkalab.cluster.nodes.rule_control",
     "kafkalab.lab.api",
     "kafkalab.analysis.ledger.statement",
+    "kafkalab.records.table.results",
     "kafkalab.records.finding",
 )
 

@@ -171,7 +171,9 @@ def _typo_in(query: RecordQuery) -> Exception | None:
 
 
 def _check_fields(query: RecordQuery) -> None:
-    from kafkalab.records.finding import MatchReader
+    from kafkalab.records.finding import decoder_for
+    from kafkalab.records.reading.filter_check import FilterCheck
+    from kafkalab.records.reading.logs import FetchedLogs
 
     # The check detects the records' formats, so it would see other fields than an export with a chosen format.
     if not query.filter.strip() or {query.key_format.kind, query.value_format.kind} != {FormatKind.AUTO}:
@@ -180,9 +182,10 @@ def _check_fields(query: RecordQuery) -> None:
         suppress(ClientError, FormatError),
         KafkaClient(query.bootstrap, CLIENT_ID, timeout_s=_SUGGESTION_TIMEOUT_S, security=query.security) as client,
     ):
-        reader = MatchReader(client, query.topic, query.filter, query.value_format.registry)
-        ranges = {partition: offsets for partition, offsets in reader.logs.ranges(None).items() if offsets is not None}
-        reader.check_fields(ranges, has_matches=False)
+        logs = FetchedLogs(client, query.topic)
+        ranges = {partition: offsets for partition, offsets in logs.ranges(None).items() if offsets is not None}
+        decoder = decoder_for(query.topic, query.value_format.registry)
+        FilterCheck(query.filter, logs, ranges, decoder, time.time_ns() // 1_000_000).check_fields(has_matches=False)
 
 
 def _fit(place: TopicAddress, client: KafkaClient, cancel: threading.Event) -> TopicFit:

@@ -15,7 +15,7 @@ from kafkalab.engine.protocol.share_state_topic import SHARE_STATE_TOPIC_RECORDS
 from kafkalab.engine.protocol.transactions_topic import TRANSACTIONS_TOPIC_RECORDS
 from kafkalab.engine.record.control import ControlType, decode_end_transaction_marker, decode_key
 from kafkalab.records import internal_json as record_json
-from kafkalab.records.exact_json import write_json
+from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.formats import Decoded, Format, FormatChoice, FormatKind, decode_or_guess, guess, open_format
 from kafkalab.records.formats.opening import is_compressed, picker_of
 from kafkalab.records.formats.picking import Picker, wanted_by
@@ -97,6 +97,17 @@ class Decoder:
 @lru_cache(maxsize=32)
 def _picker(chosen: Format, paths: frozenset[tuple[str, ...]]) -> Picker | None:
     return picker_of(chosen, wanted_by(paths))
+
+
+def data_of(record: ListedRecord, side: Side, decoder: Decoder) -> Any:
+    """Return a key or value as JSON data or text. Return None if it is null, or in an unknown binary format."""
+    decoded = decoder.decode(record, side)
+    if decoded is None or decoded.is_hex:
+        return None
+    try:
+        return decoded.text if decoded.choice.kind is FormatKind.TEXT else read_json(decoded.text, allow_nan=False)
+    except JsonError:
+        return decoded.text
 
 
 def compact_json(data: Any) -> str:

@@ -6,9 +6,9 @@ The filter and format modules are imported on first use, to keep the cluster's s
 import threading
 import time
 import warnings
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.analysis.applications.inputs import applications_between, topics_read
 from kafkalab.analysis.applications.tool_names import is_tool_name
@@ -27,14 +27,17 @@ if TYPE_CHECKING:
     from kafkalab.analysis.telemetry.findings import Finding
     from kafkalab.cluster.admin import AdminClient
     from kafkalab.cluster.options import RecordOptions
-    from kafkalab.records.finding import Matches, MatchReader, TopicRecord
+    from kafkalab.records.finding import Counted, FieldRows, Matches, MatchReader, TopicRecord
     from kafkalab.records.formats import RegistryAddress
+    from kafkalab.records.table.results import FieldCounts
     from kafkalab.records.writing.conventions import Conventions
 
 TIMEOUT_S: Final = 30.0
 POLL_S: Final = 0.05
 FOUND_MAX: Final = 1_000
 """Without a limit, more matches than this are an error, so that a result is never cut short silently."""
+VALUES_DEFAULT: Final = 100
+FIELDS_MAX: Final = 100
 LATEST_SHOWN: Final = 5
 APPLICATIONS_SHOWN: Final = 10
 WARNINGS_SHOWN: Final = 3
@@ -114,7 +117,14 @@ class RecordExchange(ClusterInterface):
         return decoded_record(written, decoder_for(topic, registry))
 
     def find_records(
-        self, topic: str, where: str = "", *, limit: int | None = None, timeout: float = TIMEOUT_S, strict: bool = False
+        self,
+        topic: str,
+        where: str = "",
+        *,
+        limit: int | None = None,
+        last: int | None = None,
+        timeout: float = TIMEOUT_S,
+        strict: bool = False,
     ) -> list["TopicRecord"]:
         """Return the records that match a filter, oldest first. Records of aborted and open transactions are left out.
 
@@ -124,11 +134,49 @@ class RecordExchange(ClusterInterface):
 
         :param where: a filter, such as ``key = o-7 and value.total > 100``. To search for text that looks like a comparison, quote it.
         :param limit: return only the first matches. Without a limit, more than 1,000 matches are an error.
+        :param last: return only the last matches, instead of the first.
         :param timeout: how long to retry while a partition's leader does not respond.
         :param strict: raise :class:`HostError` instead of a warning.
         :raises HostError: if the filter is invalid, or the topic does not exist or cannot be read completely.
         """
-        return _with_warnings_issued(self._find_matches(topic, where, limit=limit, timeout=timeout, strict=strict))
+        return _with_warnings_issued(*self._find_matches(topic, where, limit=limit, last=last, timeout=timeout, strict=strict))
+
+    def find_fields(
+        self,
+        topic: str,
+        fields: Sequence[str],
+        where: str = "",
+        *,
+        limit: int | None = None,
+        last: int | None = None,
+        timeout: float = TIMEOUT_S,
+        strict: bool = False,
+    ) -> list[dict[str, Any]]:
+        """Like :meth:`find_records`, but return a dictionary with some fields of each record.
+
+        A field that a record does not have is left out. So is one that cannot be decoded, with a :class:`~kafkalab.FilterWarning`.
+
+        :param fields: paths as in a filter, such as ``["key", "value.total", "headers.source"]``.
+        """
+        return _with_warnings_issued(*self._find_fields(topic, fields, where, limit=limit, last=last, timeout=timeout, strict=strict))
+
+    def count_records(
+        self,
+        topic: str,
+        by: str = "partition",
+        where: str = "",
+        *,
+        limit: int = VALUES_DEFAULT,
+        timeout: float = TIMEOUT_S,
+        strict: bool = False,
+    ) -> "FieldCounts":
+        """Count the records that match a filter by a field. It reads the same records as :meth:`find_records`, however many there are.
+
+        :param by: a path as in a filter, such as ``value.status``.
+        :param limit: how many of the most frequent values to return.
+        :raises HostError: if the field or the filter is invalid, or the topic does not exist or cannot be read completely.
+        """
+        return _with_warnings_issued(*self._count_matches(topic, by, where, limit=limit, timeout=timeout, strict=strict))
 
     def wait_for_records(
         self, topic: str, where: str = "", *, count: int = 1, timeout: float = TIMEOUT_S, strict: bool = False
@@ -142,16 +190,34 @@ class RecordExchange(ClusterInterface):
         :raises HostError: on timeout. The message shows a suspected typo, what did arrive, and the status of the applications that read
             the input.
         """
-        return _with_warnings_issued(self._wait_for_matches(topic, where, count=count, timeout=timeout, strict=strict))
+        return _with_warnings_issued(*self._wait_for_matches(topic, where, count=count, timeout=timeout, strict=strict))
 
-    def _find_matches(self, topic: str, where: str, *, limit: int | None, timeout: float, strict: bool) -> Matches:
-        _check_count(limit=FOUND_MAX if limit is None else limit)
-        check_types(InvalidArgument, int | float, timeout=timeout)
+    def _find_matches(self, topic: str, where: str, *, limit: int | None, last: int | None, timeout: float, strict: bool) -> Matches:
+        count = _wanted_count(limit, last)
         with self._finder(topic, where, timeout, strict=strict) as finder:
-            matches = finder.first_matches(limit or FOUND_MAX + 1)
-        if limit is None and len(matches.records) > FOUND_MAX:
-            raise HostError(translatable("More than {count:,} records match. Narrow the filter, or set a limit.").format(count=FOUND_MAX))
+            matches = finder.first_matches(count or FOUND_MAX + 1, from_end=last is not None)
+        _check_complete(len(matches.records), count)
         return matches
+
+    def _find_fields(
+        self, topic: str, fields: Sequence[str], where: str, *, limit: int | None, last: int | None, timeout: float, strict: bool
+    ) -> FieldRows:
+        check_types(InvalidArgument, list | tuple, fields=fields)
+        for path in fields:
+            check_types(InvalidArgument, str, field=path)
+        if not 0 < len(fields) <= FIELDS_MAX:
+            raise InvalidArgument(translatable("Name at least one field, and at most {count}.").format(count=FIELDS_MAX))
+        count = _wanted_count(limit, last)
+        with self._finder(topic, where, timeout, strict=strict) as finder:
+            found = finder.first_fields(fields, count or FOUND_MAX + 1, from_end=last is not None)
+        _check_complete(len(found.rows), count)
+        return found
+
+    def _count_matches(self, topic: str, by: str, where: str, *, limit: int, timeout: float, strict: bool) -> Counted:
+        check_types(InvalidArgument, str, by=by)
+        _check_count(limit=limit)
+        with self._finder(topic, where, timeout, strict=strict) as finder:
+            return finder.count_by(by, limit)
 
     def _wait_for_matches(self, topic: str, where: str, *, count: int, timeout: float, strict: bool) -> Matches:
         from kafkalab.records.finding import Matches
@@ -194,6 +260,7 @@ class RecordExchange(ClusterInterface):
 
         check_types(InvalidArgument, str, topic=topic, where=where)
         check_types(InvalidArgument, bool, strict=strict)
+        check_types(InvalidArgument, int | float, timeout=retry_s)
         with self._admin.session(translatable("Reading {topic}").format(topic=topic), retry_s) as client, _as_invalid_argument():
             yield MatchReader(client, topic, where, self._registry_address(), is_strict=strict)
 
@@ -272,11 +339,23 @@ def _encoded(data: object, part: Part, format_name: str, conventions: Convention
     raise InvalidArgument(f"Invalid {part} for {conventions.topic}: {reason}")
 
 
-def _with_warnings_issued(matches: Matches) -> list[TopicRecord]:
-    """Issue the warnings of a search for the line that called the public method, and return its records."""
-    for message in matches.warnings:
+def _with_warnings_issued[T](result: T, messages: list[str]) -> T:
+    """Issue the warnings of a search for the line that called the public method, and return its result."""
+    for message in messages:
         warnings.warn(one_line(message), FilterWarning, stacklevel=3)
-    return matches.records
+    return result
+
+
+def _wanted_count(limit: int | None, last: int | None) -> int | None:
+    if limit is not None and last is not None:
+        raise InvalidArgument(translatable("Set either limit, for the first matches, or last."))
+    _check_count(**{name: count for name, count in (("limit", limit), ("last", last)) if count is not None})
+    return limit or last
+
+
+def _check_complete(found: int, wanted: int | None) -> None:
+    if wanted is None and found > FOUND_MAX:
+        raise HostError(translatable("More than {count:,} records match. Narrow the filter, or set a limit.").format(count=FOUND_MAX))
 
 
 def _filter_problems(finder: MatchReader, *, has_matches: bool) -> list[str]:

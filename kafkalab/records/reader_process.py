@@ -20,24 +20,28 @@ from kafkalab.records.joins.comparing import compare_keys
 from kafkalab.records.reading.error_groups import count_errors
 from kafkalab.records.reading.latest_listing import LatestListing
 from kafkalab.records.reading.listing import Listing
-from kafkalab.records.reading.previews import detail_of, field_names_of, json_of, row_of
+from kafkalab.records.reading.previews import detail_of, json_of, row_of
 from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.shown import Detail, ErrorGroups, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.syntax import FilterError
 from kafkalab.records.streams.results import Store, StoreRequest
 from kafkalab.records.streams.session import StoreSession
+from kafkalab.records.table.cells import field_cells, field_examples
+from kafkalab.records.table.choice import SAMPLED_RECORDS, telling_columns
+from kafkalab.records.table.values import in_batches, read_columns
 from kafkalab.records.tracing.details import NamedValue, read_detail, read_values
 from kafkalab.records.tracing.live import LiveTrace
 from kafkalab.records.tracing.search import TraceSource
 
 SWITCH_INTERVAL_S: Final = 0.0005
-ORDERED_CALLS: Final = frozenset({"open", "want", "follow", "close", "open_trace", "close_trace", "open_stores", "close_stores"})
+ORDERED_CALLS: Final = frozenset(
+    {"open", "want", "follow", "summarize", "close", "open_trace", "close_trace", "open_stores", "close_stores"}
+)
 """The RPC calls that are executed in the order received. All of them return immediately. Any other call runs on its own thread, because it
 may wait for a schema registry or process a huge record.
 """
 ANSWER_BYTES: Final = 4 << 20
-SAMPLED_ROWS: Final = 50
 
 
 class Reader:
@@ -69,6 +73,9 @@ class Reader:
     def catch_up(self, number: int) -> None:
         self._listing(number).catch_up()
 
+    def summarize(self, number: int, paths: Sequence[str], wants_all: bool) -> None:
+        self._listing(number).summarize(paths, wants_all)
+
     def close(self, number: int) -> None:
         self._listing(number).close()
         del self._listings[number]
@@ -98,13 +105,34 @@ class Reader:
     def trace_values(self, source: TraceSource, records: Sequence[TracedRecord]) -> list[NamedValue]:
         return read_values(source, records)
 
-    def rows(self, number: int, rows: Sequence[int]) -> dict[int, ShownRow]:
+    def rows(self, number: int, rows: Sequence[int], paths: Sequence[str]) -> dict[int, ShownRow]:
+        """Return the rows, each with the cells of these fields."""
         listing = self._listing(number)
         marks = listing.filter.marks if listing.filter else ()
-        return {
-            row: row_of(record, listing.decoder, marks)._replace(other_partitions=listing.other_partitions(record))
-            for row, record in zip(rows, map(listing.record, rows), strict=True)
-        }
+        shown = [
+            row_of(record, listing.decoder, marks)._replace(other_partitions=listing.other_partitions(record), fields=cells)
+            for batch in in_batches(map(listing.record, rows))
+            for record, cells in zip(batch, field_cells(batch, paths, listing.decoder), strict=True)
+        ]
+        return dict(zip(rows, shown, strict=True))
+
+    def suggest_columns(self, number: int, rows: Sequence[int]) -> tuple[str, ...]:
+        return telling_columns(self.records(number, rows[:SAMPLED_RECORDS]), self._listing(number).decoder)
+
+    def field_examples(self, number: int, rows: Sequence[int]) -> dict[str, str]:
+        """Return the field paths of the first few of these rows, each with one of its values."""
+        return field_examples(self.records(number, rows[:SAMPLED_RECORDS]), self._listing(number).decoder)
+
+    def field_problem(self, number: int, path: str) -> str:
+        """Explain why a path cannot be a column, or return an empty string."""
+        try:
+            read_columns([], [path], self._listing(number).decoder)
+        except FilterError as error:
+            return str(error)
+        return ""
+
+    def filter_warning(self, number: int, offsets_max: int | None) -> str:
+        return self._listing(number).filter_warning(offsets_max)
 
     def detail(self, number: int, row: int) -> Detail:
         listing = self._listing(number)
@@ -119,11 +147,6 @@ class Reader:
     def json_lines(self, number: int, rows: Sequence[int]) -> list[str]:
         """Format rows as JSON lines for the clipboard, subject to the same size limit as :meth:`records`."""
         return [json_of(record, self._listing(number).decoder) for record in self.records(number, rows)]
-
-    def field_names(self, number: int, rows: Sequence[int]) -> list[str]:
-        """Return field names for autocompletion. Only the first few of the given rows are sampled."""
-        decoder = self._listing(number).decoder
-        return list({name for record in self.records(number, rows[:SAMPLED_ROWS]) for name in field_names_of(record, decoder)})
 
     def error_groups(self, number: int, query: RecordQuery) -> ErrorGroups | None:
         return count_errors(query)

@@ -75,12 +75,20 @@
       <translation>{topic} 토픽에는 {partition}번 파티션이 없습니다. 마지막 파티션은 {last}번입니다.</translation>
     </message>
     <message>
-      <source>More than {count:,} records match. Narrow the filter, or set a limit.</source>
-      <translation>일치하는 레코드가 {count:,}개를 넘습니다. 필터를 좁히거나 limit을 지정하세요.</translation>
+      <source>Name at least one field, and at most {count}.</source>
+      <translation>필드를 1개 이상 {count}개 이하로 지정하세요.</translation>
     </message>
     <message>
       <source>Reading {topic}</source>
       <translation>{topic} 읽기</translation>
+    </message>
+    <message>
+      <source>Set either limit, for the first matches, or last.</source>
+      <translation>처음 결과를 원하면 limit을, 마지막 결과를 원하면 last를 하나만 지정하세요.</translation>
+    </message>
+    <message>
+      <source>More than {count:,} records match. Narrow the filter, or set a limit.</source>
+      <translation>일치하는 레코드가 {count:,}개를 넘습니다. 필터를 좁히거나 limit을 지정하세요.</translation>
     </message>
     <message>
       <source>{name} must be at least 1.</source>
@@ -472,12 +480,8 @@
   <context>
     <name>kafkalab/records/finding.py</name>
     <message>
-      <source>The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for example by its key. {reason}</source>
-      <translation>{topic}-{partition} 오프셋 {offset}의 레코드를 디코딩할 수 없어 필터를 적용할 수 없습니다. 스키마를 등록하거나 키 등의 조건으로 이 레코드를 제외하세요. {reason}</translation>
-    </message>
-    <message>
-      <source>The fields of {field} cannot be searched, because {topic} has binary data without a schema ID.</source>
-      <translation>{topic}에 스키마 ID가 없는 바이너리 데이터가 있어 {field}의 필드를 검색할 수 없습니다.</translation>
+      <source>{field} is left out of {count:,} of {total:,} records, because they cannot be decoded.</source>
+      <translation>레코드 {total:,}개 중 {count:,}개는 디코딩할 수 없어 {field} 필드를 생략했습니다.</translation>
     </message>
     <message>
       <source>Only committed records are searched, so transaction = {status} never matches. Use the Records tab instead.</source>
@@ -1299,6 +1303,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/reading/filter_check.py</name>
+    <message>
+      <source>The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for example by its key. {reason}</source>
+      <translation>{topic}-{partition} 오프셋 {offset}의 레코드를 디코딩할 수 없어 필터를 적용할 수 없습니다. 스키마를 등록하거나 키 등의 조건으로 이 레코드를 제외하세요. {reason}</translation>
+    </message>
+    <message>
+      <source>The fields of {field} cannot be searched, because {topic} has binary data without a schema ID.</source>
+      <translation>{topic}에 스키마 ID가 없는 바이너리 데이터가 있어 {field}의 필드를 검색할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/reading/latest_listing.py</name>
     <message>
       <source>The outcome of the transaction at offset {offset} is not known yet. Reload to try again.</source>
@@ -2057,6 +2072,232 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/records/column_actions.py</name>
+    <message>
+      <source>Show counts</source>
+      <translation>집계 보기</translation>
+    </message>
+    <message>
+      <source>Sort ascending</source>
+      <translation>오름차순 정렬</translation>
+    </message>
+    <message>
+      <source>Sort descending</source>
+      <translation>내림차순 정렬</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/column_choice.py</name>
+    <message>
+      <source>Remove column</source>
+      <translation>열 제거</translation>
+    </message>
+    <message>
+      <source>Choose columns…</source>
+      <translation>열 선택…</translation>
+    </message>
+    <message>
+      <source>Fit columns to their content</source>
+      <translation>열 너비를 내용에 맞추기</translation>
+    </message>
+    <message>
+      <source>Reset columns</source>
+      <translation>열 재설정</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/column_picker.py</name>
+    <message>
+      <source>Choose columns</source>
+      <translation>열 선택</translation>
+    </message>
+    <message>
+      <source>Field name or path</source>
+      <translation>필드 이름 또는 경로</translation>
+    </message>
+    <message>
+      <source>Find a field, or type a path such as value.items[0].sku</source>
+      <translation>필드를 찾거나 value.items[0].sku 같은 경로를 입력하세요</translation>
+    </message>
+    <message>
+      <source>Fields</source>
+      <translation>필드</translation>
+    </message>
+    <message>
+      <source>Reset columns</source>
+      <translation>열 재설정</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/counts_list.py</name>
+    <message>
+      <source>Counts</source>
+      <translation>집계</translation>
+    </message>
+    <message>
+      <source>only</source>
+      <comment>filter</comment>
+      <translation>이것만</translation>
+    </message>
+    <message>
+      <source>not</source>
+      <comment>filter</comment>
+      <translation>제외</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/counts_popover.py</name>
+    <message>
+      <source>Counts of {column}</source>
+      <translation>{column} 집계</translation>
+    </message>
+    <message>
+      <source>Ranges</source>
+      <translation>구간</translation>
+    </message>
+    <message>
+      <source>Values</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Sort</source>
+      <translation>정렬</translation>
+    </message>
+    <message>
+      <source>Sort ascending</source>
+      <translation>오름차순 정렬</translation>
+    </message>
+    <message>
+      <source>Sort descending</source>
+      <translation>내림차순 정렬</translation>
+    </message>
+    <message>
+      <source>Copy counts</source>
+      <translation>집계 복사</translation>
+    </message>
+    <message>
+      <source>Remove column</source>
+      <translation>열 제거</translation>
+    </message>
+    <message numerus="yes">
+      <source>Only the {n} most frequent values are listed.</source>
+      <translation>
+        <numerusform>가장 많은 값 {n}개만 표시합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>There are too many values to keep, so a count with ≥ is a lower bound. Ranges are exact.</source>
+      <translation>값의 종류가 너무 많아 ≥가 붙은 개수는 최솟값입니다. 구간별 개수는 정확합니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/coverage_bar.py</name>
+    <message numerus="yes">
+      <source>all {n} latest values</source>
+      <translation>
+        <numerusform>최신 값 {n}개 전체</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>the {n} latest values read so far</source>
+      <translation>
+        <numerusform>지금까지 읽은 최신 값 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>all {n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개 전체</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>the newest {n} records</source>
+      <translation>
+        <numerusform>최신 레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>all {n} matches</source>
+      <translation>
+        <numerusform>일치하는 레코드 {n}개 전체</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>the {n} matches in the newest {offsets} offsets</source>
+      <translation>
+        <numerusform>최신 오프셋 {offsets}개 중 일치하는 레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{records} from the start position on</source>
+      <translation>시작 위치 이후의 {records}</translation>
+    </message>
+    <message>
+      <source>Counting…</source>
+      <translation>집계 중…</translation>
+    </message>
+    <message>
+      <source>Summaries cover {records}.</source>
+      <translation>요약 범위는 {records}입니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} aborted, undecided or control records are left out.</source>
+      <translation>
+        <numerusform>중단됨, 미확정, 제어 레코드 {n}개는 제외했습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Records that Live tail skipped are not counted.</source>
+      <translation>실시간 보기에서 건너뛴 레코드는 집계하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Some records from {partitions} are not counted: {reason}</source>
+      <translation>{partitions}의 일부 레코드는 집계하지 못했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>Sorting…</source>
+      <translation>정렬 중…</translation>
+    </message>
+    <message>
+      <source>Sorted by {column} over {records}</source>
+      <translation>{column} 기준 정렬 · 범위: {records}</translation>
+    </message>
+    <message numerus="yes">
+      <source>the first {n} are listed</source>
+      <translation>
+        <numerusform>처음 {n}개만 표시</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Clear sort</source>
+      <translation>정렬 해제</translation>
+    </message>
+    <message>
+      <source>Progress of the count</source>
+      <translation>집계 진행률</translation>
+    </message>
+    <message>
+      <source>Cancel</source>
+      <translation>취소</translation>
+    </message>
+    <message>
+      <source>Sort all</source>
+      <translation>전체 정렬</translation>
+    </message>
+    <message>
+      <source>Count all</source>
+      <translation>전체 집계</translation>
+    </message>
+    <message>
+      <source>Sort all {count}</source>
+      <translation>{count}개 전체 정렬</translation>
+    </message>
+    <message>
+      <source>Count all {count}</source>
+      <translation>{count}개 전체 집계</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/records/deletions.py</name>
     <message numerus="yes">
       <source>All records have been deleted ({n} offsets).</source>
@@ -2276,37 +2517,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/records/model.py</name>
-    <message>
-      <source>Partition</source>
-      <translation>파티션</translation>
-    </message>
-    <message>
-      <source>Offset</source>
-      <translation>오프셋</translation>
-    </message>
-    <message>
-      <source>Time</source>
-      <translation>시각</translation>
-    </message>
-    <message>
-      <source>Key</source>
-      <translation>키</translation>
-    </message>
-    <message>
-      <source>Value</source>
-      <translation>값</translation>
-    </message>
-    <message>
-      <source>Headers</source>
-      <translation>헤더</translation>
-    </message>
-    <message>
-      <source>Size</source>
-      <translation>크기</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/records/query_bar.py</name>
     <message>
       <source>Partition</source>
@@ -2367,6 +2577,18 @@
     <message>
       <source>Search: text, /regex/, key = x, value.amount &gt; 100</source>
       <translation>검색: 텍스트, /정규식/, key = x, value.amount &gt; 100</translation>
+    </message>
+    <message>
+      <source>Column</source>
+      <translation>열</translation>
+    </message>
+    <message>
+      <source>Choose columns</source>
+      <translation>열 선택</translation>
+    </message>
+    <message>
+      <source>Show any field of the key, the value or the headers as a column</source>
+      <translation>키, 값, 헤더의 필드를 열로 표시합니다</translation>
     </message>
     <message>
       <source>key</source>
@@ -2507,6 +2729,73 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/records/summary_entries.py</name>
+    <message>
+      <source>missing</source>
+      <comment>field</comment>
+      <translation>필드 없음</translation>
+    </message>
+    <message>
+      <source>undecodable</source>
+      <translation>디코딩 불가</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} values</source>
+      <translation>
+        <numerusform>값 {n}종</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>at least {n} values</source>
+      <translation>
+        <numerusform>값 {n}종 이상</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>from {low} to {high}</source>
+      <translation>{low}부터 {high}까지</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/summary_header.py</name>
+    <message>
+      <source>Columns and their summaries</source>
+      <translation>열과 열별 요약</translation>
+    </message>
+    <message>
+      <source>Left and Right choose a column. Enter lists its counts, and Space sorts by it.</source>
+      <translation>왼쪽, 오른쪽 화살표 키로 열을 고릅니다. Enter 키는 집계를 열고, Space 키는 정렬합니다.</translation>
+    </message>
+    <message>
+      <source>Click to sort</source>
+      <translation>클릭하여 정렬</translation>
+    </message>
+    <message>
+      <source>Click for counts and filters</source>
+      <translation>클릭하여 집계와 필터 보기</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} others</source>
+      <translation>
+        <numerusform>외 {n}종</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n}+ others</source>
+      <translation>
+        <numerusform>외 {n}종 이상</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>all different</source>
+      <translation>모두 다름</translation>
+    </message>
+    <message>
+      <source>no frequent value</source>
+      <translation>잦은 값 없음</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/records/table.py</name>
     <message>
       <source>Records</source>
@@ -2552,6 +2841,12 @@
     <message>
       <source>All records from the selected offset or time onward</source>
       <translation>지정한 오프셋 또는 시각 이후의 모든 레코드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} listed records, as sorted</source>
+      <translation>
+        <numerusform>목록의 레코드 {n}개(정렬 순서대로)</numerusform>
+      </translation>
     </message>
     <message numerus="yes">
       <source>{n} selected records</source>

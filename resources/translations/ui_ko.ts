@@ -1950,6 +1950,41 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/itemmodels/record_columns.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Offset</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>Key</source>
+      <translation>키</translation>
+    </message>
+    <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Headers</source>
+      <translation>헤더</translation>
+    </message>
+    <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
+      <source>undecodable</source>
+      <translation>디코딩 불가</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/itemmodels/row_filter.py</name>
     <message>
       <source>Unknown column “{name}”. Use one of: {columns}</source>
@@ -6763,6 +6798,13 @@
     <message>
       <source>The path was copied: {path}</source>
       <translation>경로를 복사했습니다: {path}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/services/record_columns.py</name>
+    <message>
+      <source>A table can have at most {count} columns. Remove one first.</source>
+      <translation>표에는 열을 {count}개까지 둘 수 있습니다. 먼저 열을 하나 제거하세요.</translation>
     </message>
   </context>
   <context>

@@ -235,6 +235,10 @@
       <translation>형식</translation>
     </message>
     <message>
+      <source>CSV with the shown columns</source>
+      <translation>표시된 열만 담은 CSV</translation>
+    </message>
+    <message>
       <source>Output file</source>
       <translation>저장할 파일</translation>
     </message>
@@ -267,6 +271,10 @@
     <message>
       <source>Replace</source>
       <translation>바꾸기</translation>
+    </message>
+    <message>
+      <source>The file is for a spreadsheet. It has only the columns of the table, so it cannot restore the records.</source>
+      <translation>스프레드시트용 파일입니다. 표의 열만 담으므로 이 파일로는 레코드를 복원할 수 없습니다.</translation>
     </message>
     <message>
       <source>The file will contain complete records, so you can import it later.</source>

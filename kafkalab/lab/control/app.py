@@ -31,6 +31,7 @@ from kafkalab.lab.control.openapi import openapi_document
 from kafkalab.lab.control.operations import CONTROL_QUERIES, OPERATIONS, PREFIX, Operation
 from kafkalab.lab.control.partition_notices import dead_leader_notice, unreadable_notice
 from kafkalab.lab.control.queries import ControlQueries, RequestPage
+from kafkalab.lab.control.records import JsonCounts, JsonFields
 from kafkalab.lab.control.text import result_text
 from kafkalab.records.writing.outcome import as_host_error
 from kafkalab.version import __version__
@@ -125,7 +126,7 @@ class _Handlers:
             if operation.kind == "commands":
                 self._service.on_command(operation.name)
         notice = _notice_of(result) or _ignored_user_notice(operation, arguments, result) or _dry_run_notice(operation, arguments)
-        if operation.name == "find_records":
+        if operation.name in ("find_records", "find_fields", "count_records"):
             notice = f"{notice} {unreadable_notice(self._service.cluster.describe(), arguments['topic'])}".strip()
         if notice:
             headers[NOTICE_HEADER] = _header_text(notice)
@@ -139,6 +140,8 @@ class _Handlers:
 def _notice_of(result: object) -> str:
     if isinstance(result, Listing):
         return f"{result.notice} {result.remark}".strip()
+    if isinstance(result, JsonFields | JsonCounts):
+        return " ".join(result.warnings)
     if isinstance(result, ClusterSnapshot):
         return dead_leader_notice(result)
     return result.notice if isinstance(result, RequestPage) else ""

@@ -22,7 +22,7 @@ COMMON: Final[Mapping[str, str]] = {
 _NAMES: Final = {
     "Inspect the cluster": "describe info env client-config",
     "Topics": "create-topic alter-topic add-partitions empty-topic delete-records delete-topic roll-log clean-log",
-    "Records": "produce find-records trace trace-record ledger read-records read-batch",
+    "Records": "produce find-records find-fields count-records trace trace-record ledger read-records read-batch",
     "Consumer groups and transactions": """
         reset-offsets set-offsets delete-group remove-members remove-exited-members auto-remove-members abort-transaction""",
     "Debug your applications": """

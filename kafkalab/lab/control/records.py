@@ -1,4 +1,4 @@
-"""The HTTP forms of ``produce``, ``find_records``, ``wait_for_records`` and ``stores``.
+"""The HTTP forms of ``produce``, ``find_records``, ``find_fields``, ``count_records``, ``wait_for_records`` and ``stores``.
 
 Records have the same fields as in an exported file: text stays text, and binary data is Base64 with an ``encoding`` field. Keys and values
 pass through as raw JSON, so that their numbers keep every digit.
@@ -17,10 +17,12 @@ from kafkalab.cluster.query import query
 from kafkalab.common.listing import Listing
 from kafkalab.common.texts import joined, one_line
 from kafkalab.lab.control.guesses import SIMILARITY_MIN
-from kafkalab.records.exact_json import read_json, write_json
-from kafkalab.records.exchange import FOUND_MAX, TIMEOUT_S
+from kafkalab.records.exact_json import JsonError, read_json, write_json
+from kafkalab.records.exchange import FOUND_MAX, TIMEOUT_S, VALUES_DEFAULT
+from kafkalab.records.search.syntax import split_fields
 from kafkalab.records.streams.query import ENTRIES_DEFAULT, StoreQueries
 from kafkalab.records.streams.results import Store
+from kafkalab.records.table.results import FieldCounts
 
 if TYPE_CHECKING:
     from kafkalab.records.finding import Matches, TopicRecord
@@ -69,6 +71,39 @@ class JsonMatches(NamedTuple):
     """The records that match a filter. `warnings` has the suspected typos in the filter, and a record that it could not test."""
 
     records: list[JsonRecord]
+    warnings: list[str]
+
+
+class JsonFields(NamedTuple):
+    """Some fields of the records that match a filter. A record's object lacks the fields that are missing or cannot be decoded."""
+
+    fields: list[str]
+    records: list[dict[str, Raw]]
+    warnings: list[str]
+
+
+class JsonValueCount(NamedTuple):
+    """A value and the number of records that have it, which is a lower bound unless `is_exact`. If `is_cut`, only its start is given."""
+
+    value: Raw
+    records: int
+    is_exact: bool
+    is_cut: bool
+
+
+class JsonCounts(NamedTuple):
+    """Records counted by a field. `values` has the most frequent of the `distinct` values. Unless `is_exact`, there were too many values to
+    keep, and `distinct` is a lower bound.
+    """
+
+    field: str
+    records: int
+    values: list[JsonValueCount]
+    distinct: int
+    missing: int
+    null: int
+    undecodable: int
+    is_exact: bool
     warnings: list[str]
 
 
@@ -139,6 +174,7 @@ class RecordRoutes:
         where: str = "",
         *,
         limit: Count | None = None,
+        last: Count | None = None,
         timeout: float = TIMEOUT_S,
         strict: Switch = False,
         with_warnings: Switch = False,
@@ -150,12 +186,60 @@ class RecordRoutes:
 
         :param where: a filter, such as `key = o-7 and value.total > 100`.
         :param limit: return only the first matches, at most 1,000. Without a limit, more matches are an error.
+        :param last: return only the last matches, at most 1,000.
         :param strict: if `true`, a suspected typo in the filter is an error instead of a warning.
         :param with_warnings: if `true`, return an object with `records` and `warnings` instead of a list.
         """
         with _suggesting_topic(self._records, topic):
-            matches = self._records._find_matches(topic, where, limit=limit, timeout=timeout, strict=strict)
+            matches = self._records._find_matches(topic, where, limit=limit, last=last, timeout=timeout, strict=strict)
         return _json_matches(matches, with_warnings=with_warnings)
+
+    @query()
+    def find_fields(
+        self,
+        topic: str,
+        fields: str,
+        where: str = "",
+        *,
+        limit: Count | None = None,
+        last: Count | None = None,
+        timeout: float = TIMEOUT_S,
+        strict: Switch = False,
+    ) -> JsonFields:
+        """Return some fields of the records that match a filter, oldest first.
+
+        :param fields: paths as in a filter, separated by commas, such as `key,value.total,headers.source`.
+        :param where: a filter, such as `key = o-7 and value.total > 100`.
+        :param limit: return only the first matches, at most 1,000. Without a limit, more matches are an error.
+        :param last: return only the last matches, at most 1,000.
+        :param strict: if `true`, a suspected typo or an undecodable record is an error instead of a warning.
+        """
+        paths = split_fields(fields)
+        with _suggesting_topic(self._records, topic):
+            rows, warnings = self._records._find_fields(topic, paths, where, limit=limit, last=last, timeout=timeout, strict=strict)
+        return JsonFields(paths, [{path: _raw(data) for path, data in row.items()} for row in rows], list(map(one_line, warnings)))
+
+    @query()
+    def count_records(
+        self,
+        topic: str,
+        by: str = "partition",
+        where: str = "",
+        *,
+        limit: Count = VALUES_DEFAULT,
+        timeout: float = TIMEOUT_S,
+        strict: Switch = False,
+    ) -> JsonCounts:
+        """Count a topic's records by a field. Records of aborted and open transactions are left out.
+
+        :param by: a path as in a filter, such as `value.status`.
+        :param where: a filter, such as `key = o-7 and value.total > 100`.
+        :param limit: how many of the most frequent values to return, at most 1,000.
+        :param strict: if `true`, a suspected typo is an error instead of a warning.
+        """
+        with _suggesting_topic(self._records, topic):
+            counts, warnings = self._records._count_matches(topic, by, where, limit=limit, timeout=timeout, strict=strict)
+        return _json_counts(counts, warnings)
 
     @query()
     def wait_for_records(
@@ -220,6 +304,12 @@ def _json_matches(matches: Matches, *, with_warnings: bool) -> list[JsonRecord] 
     return JsonMatches(records, warnings) if with_warnings else Listing(records, notice=" ".join(warnings))
 
 
+def _json_counts(counts: FieldCounts, warnings: list[str]) -> JsonCounts:
+    values = [JsonValueCount(_raw(entry.value), entry.records, entry.is_exact, entry.is_cut) for entry in counts.values]
+    absent = counts.missing, counts.null, counts.undecodable
+    return JsonCounts(counts.field, counts.records, values, counts.distinct, *absent, counts.is_exact, list(map(one_line, warnings)))
+
+
 def _text(raw: Raw | UnsetType) -> str:
     return "null" if raw is UNSET else bytes(raw).decode()
 
@@ -247,8 +337,13 @@ def _json_record(record: TopicRecord) -> JsonRecord:
 
 
 def _raw(data: Any) -> Raw:
+    text = write_json(data, compact=True)
+    try:
+        read_json(text, allow_nan=False)
+    except JsonError:
+        text = write_json(text)  # NaN is not valid JSON, so data that has one is given as text.
     # JSON in a record may contain an unpaired surrogate, which becomes an escape sequence again.
-    return Raw(write_json(data, compact=True).encode(errors="backslashreplace"))
+    return Raw(text.encode(errors="backslashreplace"))
 
 
 def _shown(content: str | None, encoding: str, decoded: Raw = _NULL) -> str:

@@ -28,9 +28,10 @@ from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.telemetry.levels import LinkState
 from kafkalab.engine.telemetry.rule_wording import rule_words
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
+from kafkalab.lab.control.field_text import counts_text, fields_text
 from kafkalab.lab.control.join_text import join_text
 from kafkalab.lab.control.queries import LabInfo, RequestPage
-from kafkalab.lab.control.records import JsonMatches
+from kafkalab.lab.control.records import JsonCounts, JsonFields, JsonMatches
 from kafkalab.lab.control.steps_text import step_text, steps_text
 from kafkalab.lab.control.table import table
 from kafkalab.records.streams.results import Store
@@ -80,6 +81,10 @@ def _text(result: object) -> str:
             return _text([*map(line_of, result.requests), *footer])
         case JsonMatches():
             return "\n".join([_text(result.records), *(f"Warning: {warning}" for warning in result.warnings)])
+        case JsonFields():
+            return fields_text(result)
+        case JsonCounts():
+            return counts_text(result)
         case Step():
             return step_text(result)
         case Steps():

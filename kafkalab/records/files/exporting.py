@@ -4,8 +4,8 @@ import base64
 import csv
 import re
 import threading
-from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import IO, Any, Final
@@ -60,20 +60,27 @@ def export_records(
         alongside binary data.
     :param replaces: whether the user has agreed to overwrite an existing file, including a file created during the export.
     """
-    is_csv = path.suffix.lower() == ".csv"
     formats = {part: open_format(choice) for part, choice in choices.items()}
     count = 0
+    with export_file(path, cancel, replaces=replaces) as file:
+        write = _csv_writer(file) if _is_csv(path) else lambda row: file.write(write_json(row) + "\n")
+        for record in records:
+            if cancel.is_set():
+                break
+            write(row_of(record, formats))
+            count += 1
+    return count
+
+
+@contextmanager
+def export_file(path: Path, cancel: threading.Event, *, replaces: bool) -> Iterator[IO[str]]:
+    """Open a file that is moved into place only if the export is neither canceled nor fails."""
     try:
         if path.exists() and not path.is_file():
             raise FormatError(translatable("{path} is not a file. Choose another name.").format(path=path))
         # Excel recognizes UTF-8 only if the file starts with a byte order mark.
-        with whole_file(path, "utf-8-sig" if is_csv else "utf-8", replaces=replaces) as file:
-            write = _csv_writer(file) if is_csv else lambda row: file.write(write_json(row) + "\n")
-            for record in records:
-                if cancel.is_set():
-                    break
-                write(row_of(record, formats))
-                count += 1
+        with whole_file(path, "utf-8-sig" if _is_csv(path) else "utf-8", replaces=replaces) as file:
+            yield file
             if cancel.is_set():
                 raise Cancelled(CANCELLED)
     except FileExistsError:
@@ -81,7 +88,18 @@ def export_records(
     except OSError as error:
         message = translatable("{path} cannot be written ({reason}). Choose another location, or close the application that has it open.")
         raise FormatError(message.format(path=path, reason=error.strerror)) from None
-    return count
+
+
+def _is_csv(path: Path) -> bool:
+    return path.suffix.lower() == ".csv"
+
+
+def spreadsheet_time(timestamp_ms: int) -> str | int:
+    """Write a timestamp in ISO 8601 format if possible, because a spreadsheet would round a 13-digit number."""
+    with suppress(OverflowError):
+        if timestamp_ms >= 0:
+            return (_START + timedelta(milliseconds=timestamp_ms)).isoformat(timespec="milliseconds")[:-6] + "Z"
+    return timestamp_ms
 
 
 def row_of_new(record: NewRecord, formats: Mapping[str, Format]) -> Row:
@@ -158,10 +176,7 @@ def _csv_writer(file: IO[str]) -> Callable[[Row], object]:
     writer.writerow(COLUMNS)
 
     def write(row: Row) -> None:
-        # Write the timestamp in ISO 8601 format, because a spreadsheet would round a 13-digit number.
-        with suppress(OverflowError):
-            if row["timestamp"] >= 0:
-                row["timestamp"] = (_START + timedelta(milliseconds=row["timestamp"])).isoformat(timespec="milliseconds")[:-6] + "Z"
+        row["timestamp"] = spreadsheet_time(row["timestamp"])
         for part in ("key", "value"):
             row.setdefault(f"{part}_encoding", "null" if row[part] is None else "text")
             if (text := row[part]) and spreadsheets.would_convert(text) and formulas.escape(text) == text:

@@ -30,10 +30,10 @@ class CommittedLogs(FetchedLogs):
         super().__init__(client, topic)
         self._uncommitted = FetchedLogs(client, topic)
         self._markers: dict[tuple[int, int], list[ListedRecord]] = {}
-        """The markers of each partition and producer id, from the producer's first undecided batch."""
+        """The markers of each partition and producer id, from the offset in ``_marker_starts``."""
+        self._marker_starts: dict[tuple[int, int], int] = {}
 
     def fetch(self, partition: int, offset: int, size_bytes: int) -> Fetched:
-        """Fetch batches. An instance must read each partition forward."""
         fetched = super().fetch(partition, offset, size_bytes)
         if fetched.aborted is not None:
             return fetched
@@ -48,9 +48,10 @@ class CommittedLogs(FetchedLogs):
 
     def _is_committed(self, partition: int, batch: BatchHeader) -> bool:
         key = partition, batch.producer_id
-        if key not in self._markers:
+        if key not in self._markers or batch.base_offset < self._marker_starts[key]:
             self._wait_for_markers(batch.producer_id)
             self._markers[key] = self._read_markers(partition, batch)
+            self._marker_starts[key] = batch.base_offset
         marker = next((marker for marker in self._markers[key] if marker.offset > batch.base_offset), None)
         return marker is not None and decode_key(marker.key) is ControlType.COMMIT
 

@@ -1,17 +1,18 @@
 """The result list of a query for the latest value of each key."""
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
 from kafkalab.client.errors import TimedOut
 from kafkalab.common.texts import translatable
 from kafkalab.records.reading.latest_values import LatestValues
-from kafkalab.records.reading.listing import TAIL_WORK_MAX_S, Listing
+from kafkalab.records.reading.listing import ROWS_MAX, TAIL_WORK_MAX_S, Listing
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs, Logs
 from kafkalab.records.reading.query import RecordQuery, Status
 from kafkalab.records.reading.scan import Scan
+from kafkalab.records.reading.summarizer import Listed
 from kafkalab.records.record import ListedRecord, TransactionStatus
 
 ROUND_BYTES_MAX: Final = 16 << 20
@@ -37,6 +38,17 @@ class LatestListing(Listing):
 
     def other_partitions(self, record: ListedRecord) -> tuple[int, ...]:
         return self._values.other_partitions(record)
+
+    def summarize(self, paths: Sequence[str], wants_all: bool) -> None:
+        """The summaries cover the listed values, so counting all of them means listing them."""
+        if wants_all != self._summarizer.wants_all:
+            self.want(ROWS_MAX if wants_all else 0)
+        super().summarize(paths, wants_all)
+
+    def _listed(self, logs: Logs, scan: Scan) -> Listed:
+        status = self._status()
+        counts = status.rows, status.tail_rows, status.is_busy, status.passed, status.total
+        return Listed(*counts, list(self._ends), revision=status.latest.revision, removed=status.latest.removed)
 
     def _open_scan(self, logs: Logs) -> Scan:
         stable = self._stable_ranges(logs)

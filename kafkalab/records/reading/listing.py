@@ -5,19 +5,23 @@ the top.
 import logging
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Final
 
 from kafkalab.client.errors import Cancelled, ClientError, TimedOut
 from kafkalab.common.texts import translatable
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.reading.filter_check import warning_about
 from kafkalab.records.reading.logs import NO_LEADER, Logs, covered, open_logs
 from kafkalab.records.reading.query import RecordQuery, Start, Status
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.reading.spool import Spool
+from kafkalab.records.reading.summarizer import Listed, Rest, Summarizer
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import compile_filter
+from kafkalab.records.search.syntax import FilterError
 
 _log = logging.getLogger(__name__)
 
@@ -37,7 +41,7 @@ Any remaining records are counted as skipped.
 
 
 class Listing:
-    """The results of a query. All methods are thread-safe, and none waits for a broker.
+    """The results of a query. All methods are thread-safe.
 
     :raises FilterError: when the query's filter is invalid.
     """
@@ -47,7 +51,11 @@ class Listing:
         self.filter = compile_filter(query.filter, self.decoder, int(time.time() * 1000))
         self._query, self._on_status = query, on_status
         self._rows, self._tail_rows = Spool(), Spool()
+        self._summarizer = Summarizer(query, self.decoder, self._rows, self._tail_rows)
+        self._is_backwards = query.start is Start.NEWEST or query.sort is not None
         self._scan: Scan | None = None
+        self._rest: Rest | None = None
+        """What the summaries read themselves. It is decided when the list first pauses."""
         self._ends: dict[int, int | None] = {}
         """The next offset to read from each partition in live mode. The offset is None if no leader has been seen for the partition yet."""
         self._unlisted: dict[int, str] = {}
@@ -81,7 +89,22 @@ class Listing:
         self._is_behind = True
         self._wake.set()
 
+    def summarize(self, paths: Sequence[str], wants_all: bool) -> None:
+        """Set the columns to summarize, and whether to count all records instead of only the newest."""
+        self._summarizer.paths = tuple(paths)
+        self._summarizer.wants_all = wants_all
+        self._wake.set()
+
+    def filter_warning(self, offsets_max: int | None) -> str:
+        """Describe a suspected mistake in the filter, if any. Unlike the other methods, this reads from the brokers.
+
+        :param offsets_max: how many of the topic's newest offsets may be searched for evidence, or None for all.
+        """
+        return warning_about(self._query, self._closed, offsets_max, has_matches=len(self._rows) + len(self._tail_rows) > 0)
+
     def record(self, row: int) -> ListedRecord:
+        if self._query.sort is not None:
+            return self._summarizer.sorted[row]
         return self._rows[row] if row >= 0 else self._tail_rows[-row - 1]
 
     def other_partitions(self, record: ListedRecord) -> tuple[int, ...]:
@@ -98,7 +121,7 @@ class Listing:
                 self._read(logs)
         except Cancelled:
             pass
-        except ClientError as error:
+        except (ClientError, FilterError) as error:
             self._error = str(error)
         except OSError as error:
             self._error = translatable("Cannot store the record list in the temporary directory: {reason}").format(reason=error)
@@ -107,7 +130,7 @@ class Listing:
             self._error = repr(error)
         self._report()
         self._closed.wait()
-        for spool in (self._rows, self._tail_rows):
+        for spool in (self._rows, self._tail_rows, self._summarizer.sorted):
             with suppress(OSError):  # Ignore errors on close. If the disk is full, flushing the remaining buffered bytes also fails.
                 spool.close()
 
@@ -119,9 +142,11 @@ class Listing:
         while not self._closed.is_set():
             if self._is_busy():
                 self._advance(self._scan)
-            else:
                 self._report()
-                self._wake.wait(TAIL_INTERVAL_S if self._is_live else None)
+            is_counting = self._summarizer.advance(self._listed(logs, self._scan))
+            if not is_counting and not self._is_busy():
+                self._report()
+                self._wake.wait(TAIL_INTERVAL_S if self._is_live or self._summarizer.is_behind else None)
                 self._wake.clear()
             if (self._is_behind or (self._is_live and time.monotonic() >= next_round)) and not self._is_full():
                 self._is_behind = False
@@ -133,7 +158,24 @@ class Listing:
         ranges = logs.ranges(self._query.partition)
         self._ends = {partition: None if offsets is None else offsets.stop for partition, offsets in ranges.items()}
         self._unlisted = {partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None}
-        return Scan(logs, covered(self._query, logs, ranges), self.filter, backwards=self._query.start is Start.NEWEST)
+        return Scan(logs, covered(self._query, logs, ranges), self.filter, backwards=self._is_backwards)
+
+    def _listed(self, logs: Logs, scan: Scan) -> Listed:
+        if self._rest is None and not self._is_busy():
+            self._rest = self._rest_of(logs, scan)
+        if self._rest is not None:
+            rows, passed = self._rest.rows, self._rest.passed
+        else:
+            # Summaries start with the newest records.
+            rows, passed = (len(self._rows), scan.passed) if self._is_backwards else (0, 0)
+        new = self._tail_passed
+        return Listed(rows, len(self._tail_rows), self._rest is None, passed + new, scan.total + new, list(self._ends), self._rest)
+
+    def _rest_of(self, logs: Logs, scan: Scan) -> Rest:
+        if not self._is_backwards and scan.passed < scan.total:
+            return Rest(logs, {part.partition: part.offsets for part in scan.partitions}, self.filter)
+        unread = {part.partition: part.offsets[: len(part.offsets) - part.passed] for part in scan.partitions}
+        return Rest(logs, unread, self.filter, len(self._rows), scan.passed, scan.size_bytes)
 
     def _add(self, record: ListedRecord) -> None:
         self._rows.append(record)
@@ -198,10 +240,20 @@ class Listing:
 
     def _report(self) -> None:
         with self._report_lock:
-            status = self._status()
+            status = self._with_summaries(self._status())
             if status != self._reported and not self._closed.is_set():
                 self._reported = status
                 self._on_status(status)
+
+    def _with_summaries(self, status: Status) -> Status:
+        summarizer = self._summarizer
+        status = replace(status, summaries=summarizer.summaries, coverage=summarizer.coverage)
+        if self._query.sort is None:
+            return status
+        rows = summarizer.sorted_rows
+        is_busy = rows.coverage.is_busy and not status.error
+        latest = status.latest._replace(removed=())
+        return replace(status, sorted_rows=rows, rows=len(rows.numbers), tail_rows=0, is_busy=is_busy, has_more=False, latest=latest)
 
     def _status(self) -> Status:
         scan = self._scan
@@ -218,7 +270,7 @@ class Listing:
             compacted=sum(part.compacted for part in parts),
             deleted=sum(part.deleted for part in parts),
             end_offsets=sum(filter(None, list(self._ends.values()))),
-            size_bytes=sum(part.size_bytes for part in parts),
+            size_bytes=scan.size_bytes if scan else 0,
             elapsed_ms=self._elapsed_s * 1000,
             waiting_for=self._waiting_for,
             problems=tuple(sorted((self._unlisted | self._unfollowed | (scan.problems if scan else {})).items())),

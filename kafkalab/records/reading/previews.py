@@ -16,7 +16,6 @@ from kafkalab.records.json_sources import has_repeated_names
 from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, ShownCell, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import unescaped
-from kafkalab.records.search.syntax import member_path
 
 MARKED_CHARACTERS: Final = 1_000_000
 LEAD_CHARACTERS: Final = 12
@@ -74,18 +73,6 @@ def _with_all_members(record: ListedRecord, decoder: Decoder, side: Side) -> Dec
     if decoded is not None and decoded.is_json_source_of(content) and has_repeated_names(decoded.text):
         return decoded._replace(data=read_all_members(decoded.text))
     return decoded
-
-
-def field_names_of(record: ListedRecord, decoder: Decoder) -> list[str]:
-    """Return the field paths that a filter can use for this record's headers, key and value, outermost first."""
-    key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
-    found: list[tuple[str, Any]] = [("key", key and key.data), ("value", value and value.data), ("headers", dict(record.headers))]
-    for path, data in islice(found, TREE_CHILDREN):
-        if isinstance(data, dict):
-            found += [(member_path(path, name), child) for name, child in islice(data.items(), TREE_CHILDREN)]
-        elif isinstance(data, list) and data:
-            found.append((f"{path}[*]", data[0]))
-    return [path for path, _ in found[:TREE_CHILDREN] if len(path) <= CELL_CHARACTERS and not path.endswith("[*]")]
 
 
 def _header_texts(record: ListedRecord) -> tuple[tuple[str, str | None], ...]:

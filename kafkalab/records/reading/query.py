@@ -9,6 +9,7 @@ from kafkalab.client.security import PLAINTEXT, ClientSecurity
 from kafkalab.engine.record.batch import BatchHeader
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import TransactionStatus
+from kafkalab.records.table.results import Sort, Summary
 
 
 class Start(Enum):
@@ -55,6 +56,28 @@ class RecordQuery:
     """Whether to list only the latest value of each key. ``start`` must be NEWEST."""
     tail_pause_s: float = 0.0
     """The time between two checks for new records in live mode; 0 for the default."""
+    sort: Sort | None = None
+    """If set, the rows are the records that the summaries cover, in this order."""
+
+
+class Coverage(NamedTuple):
+    """Which records the column summaries have counted: those in the newest ``passed`` of ``total`` offsets."""
+
+    records: int = 0
+    passed: int = 0
+    total: int = 0
+    left_out: int = 0
+    """The number of aborted, undecided and control records that were not counted."""
+    is_busy: bool = True
+    problems: tuple[tuple[int, str], ...] = ()
+    """A (partition, reason) pair for each partition with records that could not be read."""
+
+
+class SortedRows(NamedTuple):
+    """The numbers of a sorted list's rows, and the records that they are the first of."""
+
+    numbers: range = range(0)
+    coverage: Coverage = Coverage()
 
 
 class LatestStatus(NamedTuple):
@@ -81,7 +104,7 @@ class Status:
     """The progress of a record query.
 
     Rows are numbered from ``-tail_rows`` to ``rows - 1``. In live mode, new rows are added at the top with negative numbers, so existing
-    rows are not renumbered.
+    rows are not renumbered. A sorted list's numbers start at ``sorted_rows.numbers.start`` instead.
     """
 
     rows: int = 0
@@ -104,6 +127,9 @@ class Status:
     """A (partition, reason) pair for each partition that could not be read to the end."""
     error: str = ""
     latest: LatestStatus = LatestStatus()  # noqa: RUF009 - immutable
+    summaries: Mapping[str, Summary] = field(default_factory=dict)
+    coverage: Coverage = Coverage()  # noqa: RUF009 - immutable
+    sorted_rows: SortedRows = SortedRows()  # noqa: RUF009 - immutable
 
     @property
     def listed(self) -> int:

@@ -138,9 +138,17 @@ class PartitionScan:
 class Scan:
     """Scans several partitions and merges their records by timestamp. Records from the same partition always stay in offset order."""
 
-    def __init__(self, logs: Logs, ranges: Mapping[int, range], wanted: Filter | None = None, *, backwards: bool = False) -> None:
+    def __init__(
+        self,
+        logs: Logs,
+        ranges: Mapping[int, range],
+        wanted: Filter | None = None,
+        *,
+        backwards: bool = False,
+        held_bytes: int = HELD_BYTES,
+    ) -> None:
         filled = {partition: offsets for partition, offsets in ranges.items() if offsets}
-        fetch_bytes = max(FETCH_BYTES_MIN, min(FETCH_BYTES_MAX, HELD_BYTES // max(1, len(filled))))
+        fetch_bytes = max(FETCH_BYTES_MIN, min(FETCH_BYTES_MAX, held_bytes // max(1, len(filled))))
         self.partitions = [
             PartitionScan(logs, partition, offsets, wanted, backwards=backwards, fetch_bytes=fetch_bytes)
             for partition, offsets in filled.items()
@@ -152,6 +160,11 @@ class Scan:
     def passed(self) -> int:
         """The number of offsets scanned so far."""
         return sum(scan.passed for scan in self.partitions)
+
+    @property
+    def size_bytes(self) -> int:
+        """The size of the batches fetched so far."""
+        return sum(scan.size_bytes for scan in self.partitions)
 
     @property
     def problems(self) -> dict[int, str]:

@@ -1,6 +1,7 @@
 """The record data sent to the UI: table rows and detail pane content."""
 
-from typing import Final, NamedTuple
+from collections.abc import Mapping
+from typing import Final, Literal, NamedTuple
 
 from kafkalab.records.record import ListedRecord, TransactionStatus
 
@@ -18,6 +19,13 @@ class ShownCell(NamedTuple):
     after: str = ""
 
 
+class FieldCell(NamedTuple):
+    """A field's value in a table cell. Only text and amounts have a ``text``."""
+
+    kind: Literal["text", "amount", "null", "missing", "undecodable"]
+    text: str = ""
+
+
 class ShownRow(NamedTuple):
     partition: int
     offset: int
@@ -32,6 +40,8 @@ class ShownRow(NamedTuple):
     """For a dead letter, the exception's message or else its name."""
     other_partitions: tuple[int, ...] = ()
     """In a list of latest values, the other partitions in which the key has a value."""
+    fields: Mapping[str, FieldCell] = {}
+    """The cells of the columns that were asked for, by path."""
 
 
 class ErrorGroups(NamedTuple):

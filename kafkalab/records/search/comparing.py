@@ -118,7 +118,7 @@ def _is_equal_scalar(left: Any, right: Any) -> bool:
         return left is right
     # Two strings must be identical, because the version 1.10 is not 1.1.
     if not (isinstance(left, str) and isinstance(right, str)):
-        for measure in (_stored_number, _parse_timestamp):
+        for measure in (_stored_number, timestamp_in):
             if (one := measure(left)) is not None and (other := measure(right)) is not None:
                 return one == other
     return text_of(left) == text_of(right)
@@ -126,7 +126,7 @@ def _is_equal_scalar(left: Any, right: Any) -> bool:
 
 def is_ordered(left: Any, holds: Order, right: Any) -> bool:
     """Compare two fields as numbers, times or text: whichever first applies to both. An array matches if any element does."""
-    for measure in (number_in, _parse_timestamp, _time_of_day, _duration, plain_text):
+    for measure in (number_in, timestamp_in, _time_of_day, _duration, plain_text):
         lefts = [size for data in elements(left) if (size := measure(data)) is not None]
         rights = [size for data in elements(right) if (size := measure(data)) is not None]
         if lefts and rights:
@@ -136,7 +136,7 @@ def is_ordered(left: Any, holds: Order, right: Any) -> bool:
 
 def plain_text(data: Any) -> str | None:
     """Return a string that is neither a number nor a point in time, or else None."""
-    return data if isinstance(data, str) and number_in(data) is None and _parse_timestamp(data) is None else None
+    return data if isinstance(data, str) and number_in(data) is None and timestamp_in(data) is None else None
 
 
 def _stored_number(data: Any) -> int | Decimal | None:
@@ -175,17 +175,17 @@ def _times(text: str, number: int | Decimal | None, now_ms: int) -> list[tuple[M
     duration or a point in time.
     """
     if number is not None:
-        limits: list[tuple[Measure, int | Decimal | None]] = [(_parse_timestamp, _epoch(number))]
+        limits: list[tuple[Measure, int | Decimal | None]] = [(timestamp_in, _epoch(number))]
     else:
-        moment = _parse_timestamp(f"{text}-01" if re.fullmatch(r"\d{4}-\d\d", text) else text)
+        moment = timestamp_in(f"{text}-01" if re.fullmatch(r"\d{4}-\d\d", text) else text)
         if moment is None:
             with suppress(TimeError):
                 moment = parse_time(text, now_ms) * _NS_PER_MS
-        limits = [(_time_of_day, _time_of_day(text)), (_duration, _duration(text)), (_parse_timestamp, moment)]
+        limits = [(_time_of_day, _time_of_day(text)), (_duration, _duration(text)), (timestamp_in, moment)]
     return [(measure, limit) for measure, limit in limits if limit is not None]
 
 
-def _parse_timestamp(data: Any) -> int | None:
+def timestamp_in(data: Any) -> int | None:
     """Parse a date, date-time or Unix timestamp to epoch nanoseconds. As in filters, a value without a time zone is in local time."""
     if (number := number_in(data)) is not None:
         return _epoch(number)

@@ -113,6 +113,13 @@ def is_field(text: str) -> bool:
     return len(text) <= LENGTH_MAX and re.fullmatch(_FIELD, text) is not None
 
 
+def split_fields(text: str) -> list[str]:
+    """Split a comma-separated list of fields. A comma inside a field, as in a function call, does not separate."""
+    if len(text) > LENGTH_MAX:
+        return [text]
+    return [field.strip() for field in re.findall(rf"\s*(?:{_FIELD})\s*(?=,|$)|[^,]+", text) if field.strip()]
+
+
 def quote(text: str) -> str:
     """Quote a string for use in a filter."""
     return json.dumps(text, ensure_ascii=False)

@@ -1,7 +1,4 @@
-"""Finds the typos that show in a filter's text, and would make it match the wrong records without an error.
-
-The app's search box does not use these checks, because the user sees its results. A test that asserts on an empty result does not.
-"""
+"""Finds the typos that show in a filter's text, and would make it match the wrong records without an error."""
 
 import re
 from collections.abc import Iterator

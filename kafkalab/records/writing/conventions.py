@@ -18,7 +18,7 @@ from kafkalab.client.security import ClientSecurity
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress, automatic, decode_or_guess, open_format
 from kafkalab.records.formats.frames import has_schema_id
-from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs
+from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs, Logs
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.writing.layouts import Layout, layout_of
@@ -125,7 +125,7 @@ def conventions_of(client: KafkaClient, topic: str, registry: RegistryAddress | 
     )
 
 
-def latest_records(logs: FetchedLogs, ranges: Mapping[int, range], per_partition: int) -> list[ListedRecord]:
+def latest_records(logs: Logs, ranges: Mapping[int, range], per_partition: int) -> list[ListedRecord]:
     """Return the data records among the last offsets of each range, oldest first."""
     scan = Scan(logs, {partition: offsets[-per_partition:] for partition, offsets in ranges.items()})
     return [record for record in scan if record is not None and record.is_data]

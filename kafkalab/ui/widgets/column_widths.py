@@ -43,16 +43,26 @@ class ColumnWidths(QObject):
 
     def __init__(self, table: QTableView, columns: Sequence[ColumnLayout]) -> None:
         super().__init__(table)
+        self.fills_table = False
+        """Whether all unused width goes to the growing column, or to all columns if none grows."""
+        self._table, self._header = table, table.horizontalHeader()
+        self._is_adjusting = False
+        self.set_columns(columns, {})
+        self._header.sectionResized.connect(self._resized)
+
+    def set_columns(self, columns: Sequence[ColumnLayout], chosen: Mapping[int, int]) -> None:
+        """Start again with other columns. ``chosen`` has the widths of those that the user has resized."""
         self._growing = next((place for place, column in enumerate(columns) if column.grows), None)
         self._yielding = {place for place, column in enumerate(columns) if column.yields}
-        self._table, self._header = table, table.horizontalHeader()
         self._initial = {place: column.width for place, column in enumerate(columns) if column.width is not None}
         self._content: dict[int, int] = {}
         self._reserved: dict[int, int] = {}
-        self._chosen: set[int] = set()
-        self._is_adjusting = False
-        self._apply(self._initial)
-        self._header.sectionResized.connect(self._resized)
+        self._chosen = set(chosen)
+        self._apply({**self._initial, **chosen})
+
+    def chosen(self) -> dict[int, int]:
+        """Return the widths of the visible columns that the user has resized."""
+        return {column: self._header.sectionSize(column) for column in self._shown() if column in self._chosen}
 
     def measure(self, width_of: Callable[[int], int]) -> None:
         """Widen the columns to fit new content. ``width_of`` returns 0 for a column without text."""
@@ -104,8 +114,11 @@ class ColumnWidths(QObject):
             excess = max(sum(wanted.values()) - room, 0)
             wanted[column] = min(wanted[column], max(wanted[column] - excess, least[column]))
         widths = share_width(wanted, least, room)
+        spare = max(room - sum(widths.values()), 0)
         if self._growing is not None and self._growing in widths:
-            widths[self._growing] += min(max(room - sum(widths.values()), 0), SPARE_WIDTH_MAX)
+            widths[self._growing] += spare if self.fills_table else min(spare, SPARE_WIDTH_MAX)
+        elif self.fills_table:
+            widths = {column: width + spare // len(widths) for column, width in widths.items()}
         self._apply(widths)
 
     def save(self) -> QByteArray:

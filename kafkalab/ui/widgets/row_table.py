@@ -100,6 +100,7 @@ class RowTable(QTableView):
         role: str = "stage",
         padding: int = 8,
         edge: int | None = None,
+        header: QHeaderView | None = None,
     ) -> None:
         super().__init__()
         self.filter_field: QLineEdit | None = None
@@ -110,7 +111,7 @@ class RowTable(QTableView):
         self._measured_rows = 0
         self._measuring = QTimer(self, singleShot=True, interval=MEASURE_INTERVAL_MS)
         self._measuring.timeout.connect(self.measure_columns)
-        self.setHorizontalHeader(SortHeader())
+        self.setHorizontalHeader(SortHeader() if header is None else header)
         self.setModel(model)
         self._delegate = RowDelegate(self, padding=padding, edge=edge)
         self.setItemDelegate(self._delegate)
@@ -191,7 +192,7 @@ class RowTable(QTableView):
         elif self.isVisible() and not self._measuring.isActive():
             self._measuring.start()
 
-    def _fit_to_content(self) -> None:
+    def fit_to_content(self) -> None:
         self.widths.forget_content()
         self.widths.forget_choices()
         self._measured_rows = 0
@@ -229,7 +230,7 @@ class RowTable(QTableView):
     def reset_columns(self) -> None:
         """Restore the original columns and sort order."""
         self.widths.restore(self._original_columns)
-        self._fit_to_content()
+        self.fit_to_content()
 
     def _save_columns(self) -> None:
         if self._kept is not None:
@@ -318,7 +319,7 @@ class RowTable(QTableView):
             action.setChecked(column in shown)
             action.setEnabled(shown != [column])
         menu.addSeparator()
-        menu.addAction(tr("Fit columns to their content"), self._fit_to_content)
+        menu.addAction(tr("Fit columns to their content"), self.fit_to_content)
         if self._kept is not None:
             menu.addAction(tr("Reset columns"), self.reset_columns)
 

@@ -1,5 +1,7 @@
 """Autocompletes field names in the search box, using the fields of the listed records."""
 
+from collections.abc import Collection
+
 from PySide6.QtCore import QStringListModel, Qt
 from PySide6.QtWidgets import QLineEdit
 
@@ -35,14 +37,14 @@ class FieldCompleter(Completer):
             self._names.setStringList(sorted(FIELDS))
         if listing is not None and listing is not self._sampled and records.rowCount():
             self._sampled = listing
-            listing.ask("field_names", range(records.number(0), records.number(records.rowCount())), then=self._add_names)
+            listing.ask("field_examples", records.first_numbers(), then=self._add_names)
         self._is_typing = True
         self._update_popup()
 
     def _entered(self) -> None:
         self._is_typing = False
 
-    def _add_names(self, names: list[str]) -> None:
+    def _add_names(self, names: Collection[str]) -> None:
         if not (known := set(self._names.stringList())).issuperset(names):
             self._names.setStringList(sorted(known.union(names)))
             self._update_popup()

@@ -2,49 +2,32 @@
 
 import time
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import islice, pairwise
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
 from kafkalab.records.reading.query import RecordQuery, Start, Status
-from kafkalab.records.reading.shown import ShownCell, ShownRow
-from kafkalab.records.record import TransactionStatus
+from kafkalab.records.reading.shown import ShownRow
+from kafkalab.records.table.columns import KEY, PLAIN_COLUMNS, TIME, VALUE, side_of
+from kafkalab.records.table.results import Summary
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.record_reader import RecordReader, RemoteListing
-from kafkalab.ui.features.records.wording import WORDS_BY_STATUS, other_partitions_text, plain_tip
+from kafkalab.ui.features.records.lines import Line, LineLayout
+from kafkalab.ui.features.records.summary_entries import description
+from kafkalab.ui.features.records.wording import other_partitions_text, plain_tip
+from kafkalab.ui.itemmodels.record_columns import column_titles, full_title
 from kafkalab.ui.itemmodels.roles import NO_PARENT, Index
-from kafkalab.ui.itemmodels.tables import ColumnLayout
-from kafkalab.ui.language import tr, tr_message, translatable
-from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count
+from kafkalab.ui.language import tr_message
 
-PARTITION, OFFSET, TIME, KEY, VALUE, HEADERS, SIZE = range(7)
-COLUMNS: Final = (
-    ColumnLayout(translatable("Partition"), width=72),
-    ColumnLayout(translatable("Offset"), width=84),
-    ColumnLayout(translatable("Time"), width=104),
-    ColumnLayout(translatable("Key"), width=120),
-    ColumnLayout(translatable("Value"), width=200, stretches=True),
-    ColumnLayout(translatable("Headers"), width=110),
-    ColumnLayout(translatable("Size"), width=70),
-)
-FIGURES: Final = (PARTITION, OFFSET, SIZE)
 FIRST_ROWS: Final = 200
 MORE_ROWS: Final = 1000
 ALL_ROWS: Final = 1 << 40
 CACHED_ROWS_MAX: Final = 4000
 MARGIN_ROWS: Final = 30
-
-Run = tuple[str, str]
-"""A piece of a cell's text, as a (text, color) pair. The color is the name of a theme color, or "match" to highlight a search result."""
-
-
-class Line(NamedTuple):
-    row: ShownRow
-    cells: tuple[tuple[Run, ...], ...]
 
 
 class RecordsModel(QAbstractTableModel):
@@ -54,9 +37,13 @@ class RecordsModel(QAbstractTableModel):
     lines_arrived = Signal()
     values_changed = Signal()
     """Emitted when listed keys have received new values."""
+    paths_changed = Signal()
+    summaries_changed = Signal()
 
-    def __init__(self, reader: RecordReader, parent: QObject | None = None) -> None:
+    def __init__(self, reader: RecordReader, parent: QObject | None = None, *, reads_freely: bool = True) -> None:
+        """:param reads_freely: False if each count of all records needs its own request from the user."""
         super().__init__(parent)
+        self._reads_freely = reads_freely
         self._reader = reader
         self.listing: RemoteListing | None = None
         self.status = Status(is_busy=False)
@@ -70,13 +57,33 @@ class RecordsModel(QAbstractTableModel):
         self.has_dead_letters = False
         """Whether any fetched row is a dead letter or a retry record."""
         self._next: RemoteListing | None = None
-        self._rows: dict[int, ShownRow | Line] = {}
+        self._rows: dict[int, Line] = {}
+        self._near = range(0)
+        """The numbers of the rows in view."""
         self._stale: set[int] = set()
         """The cached rows that may have changed. They are shown until they have been fetched again."""
         self._removed: list[int] = []
         """The numbers of the removed rows, in order."""
         self._is_fetching = self._is_stopped = False
-        self._today = ""
+        self._layout = LineLayout(PLAIN_COLUMNS, "")
+        self.titles = column_titles(self.paths)
+        self.is_held = False
+        """Whether the columns are not known yet, so that no rows are fetched."""
+        self.wants_all = False
+        """Whether the summaries are to cover all records."""
+        self._filled: set[str] = set()
+        """The columns in which a record of this topic has had a value."""
+        self._revealed: set[str] = set()
+        self._topic = ""
+
+    @property
+    def paths(self) -> tuple[str, ...]:
+        """The field of each column."""
+        return self._layout.paths
+
+    @property
+    def is_counting_all(self) -> bool:
+        return self.wants_all and self.status.coverage.is_busy and not self.status.error
 
     @property
     def is_busy(self) -> bool:
@@ -92,11 +99,68 @@ class RecordsModel(QAbstractTableModel):
             self._next.close()
         self._next, self.mistake = None, ""
         old = self.listing.query if self.listing else None
-        if query is None or old is None or replace(query, filter=old.filter) != old:
+        is_resorted = query is not None and old is not None and query != old and replace(query, sort=old.sort) == old
+        self.wants_all = self.wants_all and is_resorted and self._reads_freely
+        if query is None or old is None or replace(query, filter=old.filter, sort=old.sort) != old:
             self._show(None)
         if query is not None and not self._reader.is_closed:
             self._next = self._reader.open(query, MORE_ROWS if query.filter or query.is_latest else FIRST_ROWS, self)
         self.status_changed.emit()
+
+    def set_paths(self, paths: Sequence[str]) -> None:
+        """Change the columns. The rows and their selection stay."""
+        if not self._reads_freely and not set(paths) <= set(self.paths):
+            self.wants_all = False
+        if tuple(paths) != self.paths:
+            self._replace_columns(LineLayout(paths, time.strftime("%Y-%m-%d ")))
+        self._summarize()
+        self.paths_changed.emit()
+
+    def _replace_columns(self, layout: LineLayout) -> None:
+        before, after = len(self.paths), len(layout.paths)
+        if after > before:
+            self.beginInsertColumns(NO_PARENT, before, after - 1)
+        elif after < before:
+            self.beginRemoveColumns(NO_PARENT, after, before - 1)
+        self._layout = layout
+        self.titles = column_titles(layout.paths)
+        self._rows = {number: layout.line(line.row) for number, line in self._rows.items() if number in self._near}
+        self._stale = set(self._rows)
+        if after > before:
+            self.endInsertColumns()
+        elif after < before:
+            self.endRemoveColumns()
+        self.headerDataChanged.emit(Qt.Orientation.Horizontal, 0, after - 1)
+        self._repaint()
+
+    def count_all(self, wants_all: bool) -> None:
+        """Start or cancel counting the records that the summaries do not cover yet."""
+        self.wants_all = wants_all
+        self._summarize()
+        if wants_all:
+            self.status = replace(self.status, coverage=self.status.coverage._replace(is_busy=True))
+        self.status_changed.emit()
+
+    def _summarize(self) -> None:
+        if self.listing is not None:
+            # A sorted list has rows only once they are counted.
+            self.listing.ask("summarize", () if self.is_held and not self.listing.query.sort else self.paths, self.wants_all)
+
+    def summary(self, column: int) -> Summary | None:
+        return self.status.summaries.get(self.paths[column])
+
+    def is_empty(self, column: int) -> bool:
+        """Whether a column has had nothing to show, although there are records."""
+        path = self.paths[column]
+        return bool(self._filled) and column != self._layout.lead and path not in self._filled and path not in self._revealed
+
+    def reveal(self, path: str) -> None:
+        """Show a column even if it is empty, until another topic is listed."""
+        self._revealed.add(path)
+
+    def first_numbers(self) -> list[int]:
+        """Return the numbers of the rows at the top, as a sample of the records."""
+        return [number for numbers in self.numbers(range(min(self.rowCount(), FIRST_ROWS))) for number in numbers]
 
     def want(self, rows: int) -> None:
         """Request ``rows`` more rows from the reader. Pass 0 to stop reading."""
@@ -122,7 +186,7 @@ class RecordsModel(QAbstractTableModel):
 
     def number(self, row: int) -> int:
         """Convert a table row index to the corresponding row number in the query results."""
-        number = row - self.status.tail_rows
+        number = row - self.status.tail_rows + self.status.sorted_rows.numbers.start
         removed = self._removed
         return number + bisect_right(range(len(removed)), number, key=lambda place: removed[place] - place) if removed else number
 
@@ -135,32 +199,32 @@ class RecordsModel(QAbstractTableModel):
 
     def line(self, row: int) -> Line | None:
         """The row's content, or None until :meth:`need` has fetched it."""
-        number = self.number(row)
-        found = self._rows.get(number)
-        if isinstance(found, ShownRow):
-            found = self._rows[number] = self._line(found)
-        return found
+        return self._rows.get(self.number(row))
 
     def need(self, first: int, stop: int) -> None:
         """Fetch the given row range and nearby rows. Only one request is in flight at a time, so fast scrolling does not build up
         a queue.
         """
-        if self.listing is not None and not self._is_fetching and self._missing(first, stop, MARGIN_ROWS):
+        self._near = range(self.number(first), self.number(stop))
+        if self.listing is not None and not (self._is_fetching or self.is_held) and self._missing(first, stop, MARGIN_ROWS):
             # After a jump, prefetch only a few rows, because the user is waiting for the result. During steady scrolling, prefetch more
             # rows to avoid sending a request for every frame.
             margin = MARGIN_ROWS if self._missing(first, stop, 0) else 2 * MARGIN_ROWS
             self._is_fetching = True
-            self.listing.ask("rows", self._missing(first, stop, margin), then=partial(self._apply_rows, self.status.latest.revision))
+            apply = partial(self._apply_rows, self.status.latest.revision, self._layout)
+            self.listing.ask("rows", self._missing(first, stop, margin), self._layout.fields, then=apply)
 
     def _missing(self, first: int, stop: int, margin: int) -> list[int]:
         near = self.numbers(range(max(0, first - margin), min(self.rowCount(), stop + margin)))
         return [number for numbers in near for number in numbers if number not in self._rows or number in self._stale]
 
-    def _apply_rows(self, revision: int, rows: dict[int, ShownRow]) -> None:
+    def _apply_rows(self, revision: int, layout: LineLayout, rows: dict[int, ShownRow]) -> None:
         self._is_fetching = False
-        self._rows.update(rows)
+        for number, row in rows.items():
+            line = self._rows[number] = self._layout.line(row)
+            self._filled.update(path for path, cell in zip(self.paths, line.cells, strict=True) if not cell.is_empty)
         was_stale = bool(self._stale)
-        if revision == self.status.latest.revision:
+        if revision == self.status.latest.revision and layout is self._layout:
             self._stale.difference_update(rows)
         else:
             self._stale.update(rows)
@@ -177,7 +241,7 @@ class RecordsModel(QAbstractTableModel):
 
     def _repaint(self) -> None:
         if self.rowCount():
-            self.dataChanged.emit(self.index(0, 0), self.index(self.rowCount() - 1, len(COLUMNS) - 1))
+            self.dataChanged.emit(self.index(0, 0), self.index(self.rowCount() - 1, len(self.paths) - 1))
 
     def _remove(self, numbers: Iterable[int]) -> None:
         for number in set(numbers).difference(self._removed):
@@ -189,9 +253,9 @@ class RecordsModel(QAbstractTableModel):
 
     def _is_out_of_time_order(self, number: int) -> bool:
         """Whether the timestamps of this row and the next row are out of order for the current read direction."""
-        pair = [cached.row if isinstance(cached, Line) else cached for cached in (self._rows.get(number), self._rows.get(number + 1))]
-        times = [row.timestamp_ms for row in pair if row is not None and row.timestamp_ms >= 0]
-        if len(times) < len(pair) or self.listing is None:
+        pair = self._rows.get(number), self._rows.get(number + 1)
+        times = [line.row.timestamp_ms for line in pair if line is not None and line.row.timestamp_ms >= 0]
+        if len(times) < len(pair) or self.listing is None or self.listing.query.sort is not None:
             return False
         return times[0] < times[1] if self.listing.query.start is Start.NEWEST else times[0] > times[1]
 
@@ -203,36 +267,28 @@ class RecordsModel(QAbstractTableModel):
         self._is_fetching = self._is_stopped = self.has_dead_letters = False
         self._stale = set()
         self._removed = []
-        self.is_in_time_order = True
-        self._today = time.strftime("%Y-%m-%d ")
+        if listing is None or listing.query.sort is None:
+            self.is_in_time_order = True
+        self._layout = LineLayout(self.paths, time.strftime("%Y-%m-%d "))
+        if listing is not None and listing.query.topic != self._topic:
+            self._topic = listing.query.topic
+            self._filled = set()
+            self._revealed = set()
         self.endResetModel()
+        self.summaries_changed.emit()
         if listing is not None and self.is_live:
             listing.ask("follow", True)
-
-    def _line(self, row: ShownRow) -> Line:
-        is_dim = row.transaction_status in (TransactionStatus.ABORTED, TransactionStatus.CONTROL)
-        tone = "muted" if is_dim else "text"
-        value = _runs(row.value, tone)
-        if row.transaction_status > TransactionStatus.COMMITTED:
-            transaction_status = WORDS_BY_STATUS[row.transaction_status]
-            value = ((f"{transaction_status.glyph} {tr(transaction_status.word)}  ", transaction_status.tone), *value)
-        elif row.problem:
-            value = (("▲ ", "warn"), *value)
-        when = UNKNOWN if row.timestamp_ms < 0 else format_time(row.timestamp_ms).removeprefix(self._today)
-        place = ((str(row.partition), tone),), ((format_count(row.offset), tone),), ((when, "muted"),)
-        headers = _runs(row.headers, "muted")
-        if row.error and not row.headers.match:
-            headers = ((f"✕ {row.error}  ", "error"), *headers)
-        key = _runs(row.key, tone)
-        if row.other_partitions:
-            key = (("▲ ", "warn"), *key)
-        return Line(row, (*place, key, value, headers, ((format_bytes(row.size_bytes), tone),)))
 
     # --- the reader's reports ------------------------------------------------------------------
 
     def on_status(self, listing: RemoteListing, status: Status) -> None:
         if listing is self._next:
             self._show(listing)
+        is_summarized = status.coverage != self.status.coverage or status.summaries != self.status.summaries
+        if status.sorted_rows != self.status.sorted_rows:
+            self.beginResetModel()
+            self.status = status
+            self.endResetModel()
         is_revised = status.latest.revision != self.status.latest.revision
         if (added := status.tail_rows - self.status.tail_rows) > 0:
             self.beginInsertRows(NO_PARENT, 0, added - 1)
@@ -248,6 +304,9 @@ class RecordsModel(QAbstractTableModel):
             self._stale = set(self._rows)
             self._repaint()
             self.values_changed.emit()
+        if is_summarized:
+            self._filled.update(path for path, (counts, _) in status.summaries.items() if counts.distinct or counts.undecodable)
+            self.summaries_changed.emit()
         self.status_changed.emit()
 
     def on_filter_error(self, listing: RemoteListing, mistake: str) -> None:
@@ -265,33 +324,23 @@ class RecordsModel(QAbstractTableModel):
     def rowCount(self, parent: Index = NO_PARENT) -> int:
         return 0 if parent.isValid() else self.status.rows + self.status.tail_rows - len(self._removed)
 
-    def columns(self) -> tuple[ColumnLayout, ...]:
-        """The column definitions."""
-        return COLUMNS
-
     def columnCount(self, parent: Index = NO_PARENT) -> int:
-        return 0 if parent.isValid() else len(COLUMNS)
+        return 0 if parent.isValid() else len(self.paths)
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        if orientation is Qt.Orientation.Vertical:
+        if orientation is Qt.Orientation.Vertical or not 0 <= section < len(self.paths):
             return None
-        if role == Qt.ItemDataRole.TextAlignmentRole:
-            return Qt.AlignmentFlag.AlignVCenter | (Qt.AlignmentFlag.AlignRight if section in FIGURES else Qt.AlignmentFlag.AlignLeft)
-        return tr(COLUMNS[section].header) if role == Qt.ItemDataRole.DisplayRole else None
+        if role == Qt.ItemDataRole.AccessibleTextRole:
+            return ": ".join(filter(None, (full_title(self.paths[section]), description(self.summary(section)))))
+        return self.titles[section] if role == Qt.ItemDataRole.DisplayRole else None
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         if role not in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.ToolTipRole) or (line := self.line(index.row())) is None:
             return None
-        text = "".join(text for text, _ in line.cells[index.column()])
+        text, path = line.cells[index.column()].text, self.paths[index.column()]
         if role == Qt.ItemDataRole.DisplayRole:
             return text
-        if index.column() == TIME:
+        if path == TIME:
             return format_time(line.row.timestamp_ms)
-        problem = tr_message(line.row.problem) if index.column() in (KEY, VALUE) else ""
-        return plain_tip(text, problem, other_partitions_text(line.row.other_partitions) if index.column() == KEY else "")
-
-
-def _runs(cell: ShownCell | None, tone: str) -> tuple[Run, ...]:
-    if cell is None:
-        return (("∅ null", "muted"),)
-    return ((cell.before, "muted"), (cell.match, "match"), (cell.after, "muted")) if cell.match else ((cell.before, tone),)
+        problem = tr_message(line.row.problem) if side_of(path) in (KEY, VALUE) else ""
+        return plain_tip(text, problem, other_partitions_text(line.row.other_partitions) if side_of(path) == KEY else "")

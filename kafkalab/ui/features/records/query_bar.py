@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QPushButton, QWidget
 from kafkalab.engine.common.ids import METADATA_TOPIC
 from kafkalab.records.reading.query import RecordQuery, Start
 from kafkalab.records.search.syntax import narrowed
+from kafkalab.records.table.results import Sort
 from kafkalab.records.times import TimeError, parse_time
 from kafkalab.ui.bridge.record_reader import metadata_log_directory
 from kafkalab.ui.features.records.saved_filters import SavedFilters
@@ -39,6 +40,7 @@ class _TopicQuery(NamedTuple):
     position: str = ""
     search: str = ""
     is_latest: bool = False
+    sort: Sort | None = None
 
 
 class QueryBar(QWidget):
@@ -54,6 +56,7 @@ class QueryBar(QWidget):
         self._context = context
         self.topic = METADATA_TOPIC if is_metadata_log else ""
         self.partition: int | None = None
+        self.sort: Sort | None = None
         self._topic_id = ""
         self._left: dict[str, _TopicQuery] = {}
         self._typing = QTimer(self, singleShot=True, interval=TYPING_PAUSE_MS)
@@ -78,6 +81,9 @@ class QueryBar(QWidget):
         self.search.setClearButtonEnabled(True)
         self.search.setStyleSheet("QToolButton { min-height: 0; border: none; padding: 0; }")
         self.filters = SavedFilters(context, self.search)
+        self.add_column = QPushButton("+ " + tr("Column"))
+        self.add_column.setAccessibleName(tr("Choose columns"))
+        self.add_column.setToolTip(tr("Show any field of the key, the value or the headers as a column"))
         self.key_format, self.value_format = FormatChooser(formats_of(context), "key"), FormatChooser(formats_of(context), "value")
 
         self.partitions.activated.connect(self._choose_partition)
@@ -86,15 +92,15 @@ class QueryBar(QWidget):
         self.latest.toggled.connect(self._switch_latest)
         self.latest.clicked.connect(self.changed)
         self.search.textChanged.connect(lambda: self._typing.start())
-        self.live.toggled.connect(lambda is_on: self.start_at(Start.NEWEST) if is_on and self.start is not Start.NEWEST else None)
+        self.live.toggled.connect(self._switch_live)
         for chooser in (self.key_format, self.value_format):
             chooser.chosen.connect(self.changed)
 
         export, more = self._buttons()
-        where = hbox(self.partitions, self.latest, self.starts, (self.position, 1), export, more)
+        what = hbox((self.search, 1), self.filters, self.latest, self.add_column, export, more)
         formats = label(tr("key"), "muted"), self.key_format, label(tr("value"), "muted"), self.value_format
-        what = hbox((self.search, 1), self.filters, *formats, self.live)
-        vbox(where, what, on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=6)
+        where = hbox(self.partitions, self.starts, (self.position, 1), *formats, self.live)
+        vbox(what, where, on=self, margins=(DOCK_PADDING, 8, DOCK_PADDING, 4), spacing=6)
         for widget in (self.partitions, more):
             widget.setHidden(is_metadata_log)
         self.live.setVisible(context.has_cluster)
@@ -112,7 +118,7 @@ class QueryBar(QWidget):
         if (link.name, partition) == (self.topic, self.partition):
             return
         self._left[self.topic] = _TopicQuery(
-            self._topic_id, self.partition, self.start, self.position.text(), self.search.text(), self.latest.isChecked()
+            self._topic_id, self.partition, self.start, self.position.text(), self.search.text(), self.latest.isChecked(), self.sort
         )
         kept = self._left.pop(link.name, _TopicQuery())
         if kept.start is Start.OFFSET and kept.partition != partition:
@@ -124,8 +130,10 @@ class QueryBar(QWidget):
 
     def _fill(self, query: _TopicQuery) -> None:
         self._topic_id = query.topic_id
+        self.sort = None
         self._set_start(query.start)
         self.latest.setChecked(query.is_latest)
+        self._set_sort(query.sort)
         self.position.setText(query.position)
         if query.search != self.search.text():
             self.search.setText(query.search)
@@ -151,6 +159,7 @@ class QueryBar(QWidget):
         self.partitions.offer(texts, texts[0 if self.partition is None else self.partition + 1])
 
     def start_at(self, start: Start, position: str = "") -> None:
+        self.sort = None
         self.latest.setChecked(False)
         self._set_start(start)
         if start in (Start.OFFSET, Start.TIME) and not position:
@@ -159,6 +168,22 @@ class QueryBar(QWidget):
         else:
             self.position.setText(position)
         self.changed.emit()
+
+    def sort_by(self, sort: Sort | None) -> None:
+        self._set_sort(sort)
+        self.changed.emit()
+
+    def _set_sort(self, sort: Sort | None) -> None:
+        self.sort = sort
+        if sort is not None:
+            self.live.setChecked(False)
+
+    def _switch_live(self, is_on: bool) -> None:
+        """New records are added at the top, so the list must be in log order."""
+        if is_on and self.start is not Start.NEWEST:
+            self.start_at(Start.NEWEST)
+        elif is_on and self.sort is not None:
+            self.sort_by(None)
 
     def add_condition(self, condition: str) -> None:
         text = narrowed(self.search.text(), condition)
@@ -196,6 +221,7 @@ class QueryBar(QWidget):
             access.security,
             is_latest=self.latest.isChecked(),
             tail_pause_s=0.0 if self._context.cluster.can("read_freely") else ATTACHED_TAIL_PAUSE_S,
+            sort=self.sort,
         )
 
     def _directory(self) -> str:

@@ -1,27 +1,37 @@
 """The table of records."""
 
-from collections.abc import Collection
-from functools import cache
+from collections.abc import Collection, Mapping
+from functools import cache, lru_cache
 from typing import Final
 
-from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt, QTimer, Signal
-from PySide6.QtGui import QColor, QFontMetricsF, QKeyEvent, QKeySequence, QPainter, QPaintEvent
+from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, QSignalBlocker, Qt, QTimer, Signal
+from PySide6.QtGui import QColor, QFont, QKeyEvent, QKeySequence, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractItemView, QMenu
 
-from kafkalab.ui.features.records.model import COLUMNS, FIGURES, HEADERS, MARGIN_ROWS, VALUE, Line, RecordsModel, Run
+from kafkalab.records.table.columns import HEADERS, VALUE
+from kafkalab.ui.features.records.lines import Cell, Line
+from kafkalab.ui.features.records.model import MARGIN_ROWS, RecordsModel
+from kafkalab.ui.features.records.summary_header import PADDING, WIDTH_MIN, SummaryHeader
+from kafkalab.ui.itemmodels.record_columns import Run
+from kafkalab.ui.itemmodels.tables import ColumnLayout
 from kafkalab.ui.language import tr
-from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
+from kafkalab.ui.widgets.painting import metrics, text_width
 from kafkalab.ui.widgets.row_table import RowTable
 
-PADDING: Final = 8
 HOLD_MS: Final = 100
 CHARACTERS_FITTED_MAX: Final = 40
 HEADER_CHARACTERS_FITTED_MAX: Final = 20
 """Long keys and headers must leave room for the values."""
+VALUE_WIDTH_MIN: Final = 200
+RESERVED_WIDTH_MAX: Final = 110
+LEAD_WIDTH: Final = 60
+CHARACTER_WIDTH_MIN: Final = 3
+SAVE_PAUSE_MS: Final = 400
 
 
 @cache
@@ -30,15 +40,32 @@ def _colours(theme: Theme) -> dict[str, QColor]:
     return {**tones, "match": tones["text"], "panel": QColor(theme.panel)}
 
 
+@lru_cache(maxsize=2048)
+def _fit(text: str, room: int, is_match: bool = False) -> str:
+    # Measuring is slow for long text, so first cut off what cannot fit in any case.
+    shown = visible(text)[: max(0, room) // CHARACTER_WIDTH_MIN + 1]
+    return metrics(_font(is_match)).elidedText(shown, Qt.TextElideMode.ElideRight, room)
+
+
+def _font(is_match: bool = False) -> QFont:
+    return ui_font(semibold=is_match)
+
+
 class RecordsTable(RowTable):
     """The records table. It paints all rows in one pass, because a delegate would need several calls from Qt into Python per cell."""
 
     copy_requested = Signal()
+    column_menu_opening = Signal(QMenu, int)
+    """Emitted so that the table's owner can add the entries for a column, which is -1 if the pointer is on none."""
+    widths_chosen = Signal()
 
     def __init__(self, records: RecordsModel) -> None:
-        super().__init__(records, tr("Records"), role="panel")
+        header = SummaryHeader(records)
+        super().__init__(records, tr("Records"), role="panel", header=header)
+        self.header = header
         self._records = records
-        self._empty_text = self._fitted_topic = ""
+        self._empty_text = ""
+        self._laid_out: object = None
         self._held: list[Line | None] = []
         self._has_missing_lines = False
         """Whether any visible rows were still loading when the table was last painted. If so, the table must be repainted when more rows
@@ -47,17 +74,23 @@ class RecordsTable(RowTable):
         self._hold = QTimer(self, singleShot=True, interval=HOLD_MS)
         self._hold.timeout.connect(self._drop_held)
         records.modelReset.connect(self._drop_held)
-        self._metrics = QFontMetricsF(mono_font())
-        self._advance = self._metrics.horizontalAdvance("0")
+        self.widths.fills_table = True
+        self._saving = QTimer(self, singleShot=True, interval=SAVE_PAUSE_MS)
+        self._saving.timeout.connect(self.widths_chosen)
+        self.widths.changed_by_user.connect(self._saving.start)
         # This attribute lets Qt scroll by copying pixels, so that only newly exposed rows need to be painted.
         self.viewport().setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
-        header = self.horizontalHeader()
         header.setSortIndicatorShown(True)
+        header.setFocusProxy(None)  # type: ignore[arg-type]
+        header.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        header.sectionMoved.connect(self._dragged)
+        header.column_entered.connect(self._scroll_to_column)
         # Give the header its own selection model. If it shared the table's model, it would query every selected row on each repaint.
         header.setSelectionModel(QItemSelectionModel(records, self))
         records.lines_arrived.connect(self._show_lines)
+        records.summaries_changed.connect(self._follow_count)
         records.rowsInserted.connect(self._keep_scroll_position)
         self.verticalScrollBar().valueChanged.connect(self._scrolled)
 
@@ -82,16 +115,79 @@ class RecordsTable(RowTable):
         # Omit the standard table menu entries. They copy the displayed text, in which keys and values may be truncated.
         self._fill_column_menu(menu.addMenu(tr("Columns")), index.column())
 
+    def lay_out(self, widths: Mapping[str, int]) -> None:
+        """Size the model's current columns. ``widths`` has those that the user has resized."""
+        records = self._records
+        layout = records.listing and records.listing.query.topic, records.paths, dict(widths)
+        if layout != self._laid_out:
+            self._laid_out = layout
+            self._held = []
+            columns = [
+                ColumnLayout("", width=VALUE_WIDTH_MIN if path == VALUE else WIDTH_MIN, grows=path == VALUE) for path in records.paths
+            ]
+            self.widths.set_columns(columns, {column: widths[path] for column, path in enumerate(records.paths) if path in widths})
+        self._show_summaries()
+        self.widths.fit()
+        self._need_visible_rows()
+        self.viewport().update()
+
+    def chosen_widths(self) -> dict[str, int]:
+        return {self._records.paths[column]: width for column, width in self.widths.chosen().items()}
+
+    def fit_to_content(self) -> None:
+        super().fit_to_content()
+        self.widths_chosen.emit()
+
     def content_width(self, rows: Collection[int], column: int) -> int:
-        texts = ("".join(text for text, _ in line.cells[column]) for line in map(self._records.line, rows) if line is not None)
-        limit = HEADER_CHARACTERS_FITTED_MAX if column == HEADERS else None if column == VALUE else CHARACTERS_FITTED_MAX
-        return max((int(self._width(text[:limit])) + 2 * PADDING + 1 for text in texts), default=0)
+        path = self._records.paths[column]
+        if path == VALUE:
+            self.widths.reserve(column, VALUE_WIDTH_MIN)
+            return VALUE_WIDTH_MIN
+        cells = (line.cells[column] for line in map(self._records.line, rows) if line is not None)
+        limit = HEADER_CHARACTERS_FITTED_MAX if path == HEADERS else CHARACTERS_FITTED_MAX
+        widths = [text_width(cell.text[:limit], _font()) for cell in cells if cell.span == 1]
+        if not widths:
+            return 0
+        # If the table is too narrow, summaries are shortened before short cells are.
+        self.widths.reserve(column, min(int(max(widths)) + 2 * PADDING + 1, RESERVED_WIDTH_MAX))
+        return int(max(*widths, self.header.summary_width(column))) + 2 * PADDING + 1
+
+    def _fill_column_menu(self, menu: QMenu, current: int) -> None:
+        self.column_menu_opening.emit(menu, current)
+
+    def _dragged(self, column: int, before: int, after: int) -> None:
+        """Undo Qt's move of a section, because the model orders the columns."""
+        with QSignalBlocker(self.header):
+            self.header.moveSection(after, before)
+        self.header.move_requested.emit(column, after)
+
+    def _scroll_to_column(self, column: int) -> None:
+        bar, left = self.horizontalScrollBar(), self.header.sectionPosition(column)
+        bar.setValue(min(left, max(bar.value(), left + self.columnWidth(column) - self.viewport().width())))
+
+    def _follow_count(self) -> None:
+        # The columns keep their widths while the numbers are still changing.
+        if self._records.status.coverage.is_busy:
+            self.header.viewport().update()
+        else:
+            self._show_summaries()
+
+    def _show_summaries(self) -> None:
+        self._hide_empty_columns()
+        self.measure_columns()
+        self.header.viewport().update()
+
+    def _hide_empty_columns(self) -> None:
+        for column in range(self._records.columnCount()):
+            if self._records.is_empty(column) != self.isColumnHidden(column):
+                self.setColumnHidden(column, self._records.is_empty(column))
+
+    def _need_visible_rows(self) -> None:
+        rows = self.visible_rows()
+        self._records.need(rows.start, rows.stop)
 
     def _show_lines(self) -> None:
-        listing = self._records.listing
-        if listing is not None and listing.query.topic != self._fitted_topic:
-            self._fitted_topic = listing.query.topic
-            self.widths.forget_content()
+        self._hide_empty_columns()
         self.measure_columns()
         if self._has_missing_lines:
             self._has_missing_lines = False
@@ -104,8 +200,7 @@ class RecordsTable(RowTable):
             self.updateGeometries()
             bar.setValue(bar.value() + last + 1)
             self.viewport().update()
-        rows = self.visible_rows()
-        self._records.need(rows.start, rows.stop)
+        self._need_visible_rows()
 
     def _scrolled(self, value: int) -> None:
         if value and value >= self.verticalScrollBar().maximum() - MARGIN_ROWS:
@@ -131,33 +226,35 @@ class RecordsTable(RowTable):
         self._held = []
         self.viewport().update()
 
-    def _width(self, text: str) -> float:
-        return len(text) * self._advance if text.isascii() else self._metrics.horizontalAdvance(text)
-
-    def _fit(self, text: str, room: float) -> str:
-        text, count = visible(text), max(0, int(room / self._advance))
-        if not text.isascii():
-            return self._metrics.elidedText(text[: 2 * count + 1], Qt.TextElideMode.ElideRight, room)
-        return text if len(text) <= count else text[: count - 1] + "…" if count else ""
+    def _paint_cell(self, painter: QPainter, cell: Cell, x: int, baseline: int, room: int) -> None:
+        if len(cell.runs) > 1:
+            self._paint_runs(painter, cell.runs, x, baseline, room)
+            return
+        text, tone = cell.runs[0]
+        if text:
+            shown = _fit(text, room)
+            painter.setPen(_colours(applied_theme())[tone])
+            painter.drawText(round(x + room - text_width(shown, _font())) if cell.is_figure else x, baseline, shown)
 
     def _paint_runs(self, painter: QPainter, runs: tuple[Run, ...], x: float, baseline: int, room: float) -> None:
         runs = tuple((visible(text), tone) for text, tone in runs)
         for index, (text, tone) in enumerate(runs):
             if index + 1 < len(runs) and runs[index + 1][1] == "match" and len(text) > 4:
                 # Keep the search match visible even if it is preceded by a lot of text.
-                spare = room - self._width(runs[index + 1][0]) - self._advance
-                if self._width(text) > spare:
-                    text = self._metrics.elidedText(
-                        text, Qt.TextElideMode.ElideLeft, (8.5 if spare > 9 * self._advance else 2.5) * self._advance
+                spare = room - text_width(runs[index + 1][0], _font(True)) - PADDING
+                if text_width(text, _font()) > spare:
+                    text = metrics(_font()).elidedText(
+                        text, Qt.TextElideMode.ElideLeft, LEAD_WIDTH if spare > LEAD_WIDTH else LEAD_WIDTH / 3
                     )
-            shown = self._fit(text, room)
+            font = _font(tone == "match")
+            shown = _fit(text, int(room), tone == "match")
             painter.setPen(_colours(applied_theme())[tone])
-            painter.setFont(mono_font(bold=tone == "match"))
+            painter.setFont(font)
             painter.drawText(round(x), baseline, shown)
             if shown != text:
                 break
-            x, room = x + self._width(shown), room - self._width(shown)
-        painter.setFont(mono_font())
+            x, room = x + text_width(shown, font), room - text_width(shown, font)
+        painter.setFont(_font())
 
     # --- Qt ------------------------------------------------------------------------------------
 
@@ -179,13 +276,12 @@ class RecordsTable(RowTable):
                 painter.setPen(colours["muted"])
                 painter.drawText(area.adjusted(40, 0, -40, 0), Qt.AlignmentFlag.AlignCenter | Qt.TextFlag.TextWordWrap, self._empty_text)
                 return
-            painter.setFont(mono_font())
-            columns = [
-                (column, self.columnViewportPosition(column) + PADDING, self.columnWidth(column) - 2 * PADDING)
-                for column in range(len(COLUMNS))
-            ]
+            painter.setFont(_font())
+            columns = range(self._records.columnCount())
+            lefts = [self.columnViewportPosition(column) + PADDING for column in columns]
+            widths = [self.columnWidth(column) for column in columns]
             selected, current = self.selected_ranges(), self.currentIndex().row() if self.hasFocus() else -1
-            ascent = round((ROW_HEIGHT - self._metrics.height()) / 2 + self._metrics.ascent())
+            ascent = round((ROW_HEIGHT - metrics(_font()).height()) / 2 + metrics(_font()).ascent())
             for row, line in zip(rows, self._lines(rows, is_whole=event.rect() == area), strict=False):
                 band = QRect(0, self.rowViewportPosition(row), area.width(), ROW_HEIGHT)
                 if not band.intersects(event.rect()):
@@ -196,12 +292,7 @@ class RecordsTable(RowTable):
                     painter.fillRect(0, band.top(), 2, ROW_HEIGHT, colours["accent"])
                 if line is None:
                     continue
-                baseline = band.top() + ascent
-                for column, x, room in columns:
-                    runs = line.cells[column]
-                    if len(runs) > 1 and room > 0:
-                        self._paint_runs(painter, runs, x, baseline, room)
-                    elif room > 0:
-                        shown = self._fit(runs[0][0], room)
-                        painter.setPen(colours[runs[0][1]])
-                        painter.drawText(round(x + room - self._width(shown)) if column in FIGURES else x, baseline, shown)
+                for column, cell in enumerate(line.cells):
+                    if widths[column] > 2 * PADDING:
+                        room = sum(widths[column : column + cell.span]) - 2 * PADDING
+                        self._paint_cell(painter, cell, lefts[column], band.top() + ascent, room)

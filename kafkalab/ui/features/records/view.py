@@ -4,7 +4,6 @@ import threading
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent, QKeyEvent, QShowEvent
@@ -18,10 +17,14 @@ from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.bridge.recorded_logs import SeenBatch, recorded_partitions, seen_batches
 from kafkalab.ui.bridge.request_feed import read_rows
 from kafkalab.ui.features.records import wording
+from kafkalab.ui.features.records.column_actions import ColumnActions
+from kafkalab.ui.features.records.column_choice import ColumnChoice
 from kafkalab.ui.features.records.completion import FieldCompleter
+from kafkalab.ui.features.records.coverage_bar import PROGRESS_STEPS, CoverageBar, sort_text
 from kafkalab.ui.features.records.deletions import why_deleted, why_offset_is_missing
 from kafkalab.ui.features.records.error_bar import ErrorBar
-from kafkalab.ui.features.records.model import ALL_ROWS, OFFSET, TIME, RecordsModel
+from kafkalab.ui.features.records.filter_warning import FilterWarning
+from kafkalab.ui.features.records.model import ALL_ROWS, RecordsModel
 from kafkalab.ui.features.records.query_bar import QueryBar
 from kafkalab.ui.features.records.selected import SelectedRecord
 from kafkalab.ui.features.records.table import RecordsTable
@@ -35,8 +38,7 @@ from kafkalab.ui.shell.parts.stage_view import StageView
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label, set_role
 from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
-
-PROGRESS_STEPS: Final = 1000
+from kafkalab.ui.widgets.table_menu import shown_columns
 
 
 class RecordsView(StageView):
@@ -56,13 +58,17 @@ class RecordsView(StageView):
         self._seen: dict[str, Sequence[SeenBatch] | None] = {}
         """For a recording, the current topic's captured batches, or None while they are being collected."""
         reader = RecordReader.of(context)
-        self.records = RecordsModel(reader, self)
+        reads_freely = context.cluster.can("read_freely") or not context.has_cluster
+        self.records = RecordsModel(reader, self, reads_freely=reads_freely)
         self.bar = QueryBar(context, is_metadata_log=is_metadata_log)
         self.completer = FieldCompleter(self.bar.search, self.records)
         self.errors = ErrorBar(self.records, self.bar.search)
         self.table = RecordsTable(self.records)
         self.table.filter_field = self.bar.search
-        self.table.keep_columns(context.settings, "records")
+        self.columns = ColumnChoice(context, self.records, self.table, self.bar.add_column)
+        self.column_actions = ColumnActions(self.records, self.table, self.bar, self.columns)
+        self.coverage = CoverageBar(self.records)
+        self.filter_warning = FilterWarning(self.records, reads_freely=reads_freely)
         self.selected = SelectedRecord(context, self.records, self.table)
         self.message = label(selectable=True, wrap=True)
         self.message.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 8)
@@ -74,7 +80,11 @@ class RecordsView(StageView):
         set_background(self, "stage")
         margins = DOCK_PADDING, 4, DOCK_PADDING, 4
         foot = hbox((self.summary, 1), self.progress, self.stop, self.rest, self.again, margins=margins, spacing=14)
-        vbox(self.bar, self.errors, self.message, hairline(), (self.table, 1), hairline(), foot, on=self, margins=0, spacing=0)
+        vbox(
+            self.bar, self.errors, self.message, self.coverage, hairline(), (self.table, 1), hairline(), foot, on=self, margins=0, spacing=0
+        )
+        self.setTabOrder(self.coverage.unsort, self.table.header)
+        self.setTabOrder(self.table.header, self.table)
 
         self.stop.clicked.connect(lambda: self.records.want(0))
         self.rest.clicked.connect(lambda: self.records.want(ALL_ROWS))
@@ -85,7 +95,8 @@ class RecordsView(StageView):
         self.records.status_changed.connect(self._reload_if_outdated, Qt.ConnectionType.QueuedConnection)
         self.selected.condition_chosen.connect(self.bar.add_condition)
         self.selected.history_chosen.connect(self.search_for)
-        self.table.horizontalHeader().sectionClicked.connect(self._toggle_sort_order)
+        self.coverage.unsort.clicked.connect(lambda: self.bar.sort_by(None))
+        self.filter_warning.changed.connect(self._show_status)
         context.selection.changed.connect(self._on_selection_changed)
         context.player.pace_changed.connect(self._follow_playback)
         self.bar.follow(context.selection.link)
@@ -115,7 +126,6 @@ class RecordsView(StageView):
                 query = self.bar.query()
         except TimeError as error:
             self._position_error = tr_message(str(error))
-        self._show_order()
         if query is not None and not query.bootstrap:
             query = None if self._context.has_cluster else self._in_recording(query)
         self.records.open(query)
@@ -160,14 +170,14 @@ class RecordsView(StageView):
         if listing is None:
             return None
         query, total = listing.query, self.records.status.total
-        whole = replace(query, filter="", start=Start.OLDEST, is_latest=False)
+        whole = replace(query, filter="", start=Start.OLDEST, is_latest=False, sort=None)
         name = query.topic if query.partition is None else f"{query.topic}-{query.partition}"
         is_part = query.start in (Start.OFFSET, Start.TIME)
         sources = [RecordSource(tr("All records in {name}").format(name=name), query.topic, 0 if is_part else total, partial(_read, whole))]
 
         def of_rows(title: str, rows: Sequence[range]) -> RecordSource:
             ranges = [numbers for row_range in rows for numbers in self.records.numbers(row_range)]
-            if query.start is Start.NEWEST:
+            if query.start is Start.NEWEST and query.sort is None:
                 ranges = [numbers[::-1] for numbers in reversed(ranges)]
             return RecordSource(
                 title, query.topic, sum(map(len, ranges)), lambda cancel, progress, on_wait=None: listing.read(ranges, cancel, progress)
@@ -179,6 +189,9 @@ class RecordsView(StageView):
         elif query.filter or is_part:
             title = tr("All search results") if query.filter else tr("All records from the selected offset or time onward")
             sources.insert(0, RecordSource(title, query.topic, total, partial(_read, query)))
+        if query.sort is not None and not query.is_latest:
+            count = self.records.rowCount()
+            sources.insert(0, of_rows(trn("{n} listed record, as sorted", "{n} listed records, as sorted", count), [range(count)]))
         chosen = None
         if selected := self.table.selected_ranges():
             count = sum(map(len, selected))
@@ -186,9 +199,9 @@ class RecordsView(StageView):
             sources.insert(0 if count > 1 else len(sources), chosen)
         formats = query.key_format, query.value_format
         follows_writes = query.is_latest and self.records.is_live
-        return RecordsFocus(
-            query.topic, query.partition, detail and detail.record, tuple(sources), *formats, chosen, detail, follows_writes
-        )
+        columns = tuple(self.records.paths[column] for column in shown_columns(self.table))
+        record = detail and detail.record
+        return RecordsFocus(query.topic, query.partition, record, tuple(sources), *formats, chosen, detail, follows_writes, columns)
 
     def _on_selection_changed(self, link: Link | None) -> None:
         self.bar.follow(link)
@@ -224,22 +237,11 @@ class RecordsView(StageView):
         )
         return sum(ends) - records.status.end_offsets
 
-    def _toggle_sort_order(self, column: int) -> None:
-        if column in (OFFSET, TIME) and not self.bar.latest.isChecked():
-            self.bar.start_at(Start.OLDEST if self.bar.start is Start.NEWEST else Start.NEWEST)
-        self._show_order()
-
-    def _show_order(self) -> None:
-        order = Qt.SortOrder.DescendingOrder if self.bar.start is Start.NEWEST else Qt.SortOrder.AscendingOrder
-        column = OFFSET if self.bar.partition is not None else TIME if self.records.is_in_time_order else -1
-        # A key keeps its row when its value changes, so latest values are not sorted.
-        self.table.horizontalHeader().setSortIndicator(-1 if self.bar.latest.isChecked() else column, order)
-
     def _show_status(self) -> None:
         records, status = self.records, self.records.status
         query = records.listing.query if records.listing else None
         error = records.mistake or self._position_error or tr_message(status.error)
-        warning = wording.warning(query, status) if query else ""
+        warning = (wording.warning(query, status) or self.filter_warning.text) if query else ""
         if not warning and query and query.start is Start.OFFSET and records.rowCount():
             warning = why_offset_is_missing(self._listed_partitions(), query.position)
         self.message.setText(f"✕ {error}" if error else f"▲ {warning}" if warning else "")
@@ -248,8 +250,7 @@ class RecordsView(StageView):
         for field, mistake in ((self.bar.search, records.mistake), (self.bar.position, self._position_error)):
             set_role(field, "invalid" if mistake else "")
             field.setAccessibleDescription(mistake)
-        self.summary.set_text(wording.summary(query, status, is_in_time_order=records.is_in_time_order) if query else "")
-        self._show_order()
+        self.summary.set_text(self._summary_text(query) if query else "")
         self.progress.setValue(PROGRESS_STEPS * status.passed // max(1, status.total))
         self.progress.setVisible(status.is_busy)
         self.stop.setVisible(status.is_busy)
@@ -263,6 +264,11 @@ class RecordsView(StageView):
             is_sought = query.start is Start.OFFSET or (query.filter and (query.is_latest or not records.is_live))
             if is_sought and records.rowCount() and not self.table.selected_ranges():
                 self.table.selectRow(0)
+
+    def _summary_text(self, query: RecordQuery) -> str:
+        if query.sort is not None:
+            return sort_text(query, self.records.status)
+        return wording.summary(query, self.records.status, is_in_time_order=self.records.is_in_time_order)
 
     def _why_empty(self, query: RecordQuery | None) -> str:
         if self.records.is_busy or None in self._seen.values():
@@ -285,7 +291,7 @@ class RecordsView(StageView):
     # --- Qt ------------------------------------------------------------------------------------
 
     def showEvent(self, event: QShowEvent) -> None:
-        if self.bar.start is Start.NEWEST and not self.bar.live.isChecked() and self._newer_offsets() > 0:
+        if self.bar.start is Start.NEWEST and self.bar.sort is None and not self.bar.live.isChecked() and self._newer_offsets() > 0:
             if self.table.selected_ranges() or self.table.verticalScrollBar().value():
                 # The user is coming back to particular records, so keep them in place and add the newer ones above.
                 self.records.catch_up()
@@ -303,7 +309,9 @@ class RecordsView(StageView):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() == Qt.Key.Key_Escape and self.records.is_busy:
             self.records.want(0)
-        elif event.key() == Qt.Key.Key_Down and self.bar.search.hasFocus():
+        elif event.key() == Qt.Key.Key_Escape and self.records.is_counting_all:
+            self.records.count_all(False)
+        elif event.key() == Qt.Key.Key_Down and (self.bar.search.hasFocus() or self.table.header.hasFocus()):
             self.table.setFocus()
             self.table.selectRow(0)
         else:

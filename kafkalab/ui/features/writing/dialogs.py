@@ -86,7 +86,8 @@ class Dialogs:
         focus = self._focus()
         access = self._context.gateway.access()
         sources = focus.sources or (topic_source(access.bootstrap_servers, focus.topic, focus.partition, access.security),)
-        self._show(object(), lambda: ExportDialog(self._context, sources, {"key": focus.key_format, "value": focus.value_format}))
+        formats = {"key": focus.key_format, "value": focus.value_format}
+        self._show(object(), lambda: ExportDialog(self._context, sources, formats, focus.columns))
 
     def _focus(self) -> RecordsFocus:
         context = self._context

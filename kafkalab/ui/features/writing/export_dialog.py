@@ -9,9 +9,11 @@ from typing import Final
 from PySide6.QtCore import QStandardPaths
 
 from kafkalab.client.errors import Cancelled
+from kafkalab.records.decoding import Decoder
 from kafkalab.records.files.exporting import export_records
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import RecordSource
+from kafkalab.records.table.exporting import export_columns
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.records_dialog import RecordsDialog
 from kafkalab.ui.features.writing.sending_dialog import explain
@@ -20,7 +22,9 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.file_field import FileField
 
-_SUFFIXES: Final = (".jsonl", ".csv")
+_SUFFIXES: Final = (".jsonl", ".csv", ".csv")
+_SHOWN_COLUMNS: Final = 2
+"""The format that writes the columns of the table, instead of complete records."""
 _FOLDER_KEY: Final = "writing/export_folder"
 
 
@@ -29,11 +33,14 @@ class ExportDialog(RecordsDialog):
 
     help_page = "import-and-export.md#export"
 
-    def __init__(self, context: WindowContext, sources: Sequence[RecordSource], formats: Mapping[str, FormatChoice]) -> None:
+    def __init__(
+        self, context: WindowContext, sources: Sequence[RecordSource], formats: Mapping[str, FormatChoice], columns: Sequence[str] = ()
+    ) -> None:
         super().__init__(context, tr("Export records"), tr("Export"))
         self.is_worth_keeping = False
         self._sources = sources
         self._formats = formats
+        self._columns = columns
         self._count = 0
         self._replaced: Path | None = None
         """The existing file for which an overwrite warning has already been shown."""
@@ -41,6 +48,8 @@ class ExportDialog(RecordsDialog):
         self.source.addItems([source.title for source in sources])
         self.kind = Chooser(tr("Format"))
         self.kind.addItems(["JSON Lines", "CSV"])
+        if columns:
+            self.kind.addItem(tr("CSV with the shown columns"))
         self.kind.activated.connect(self._update_extension)
         self.file = FileField(tr("Output file"), "JSON Lines, CSV (*.jsonl *.csv)", for_saving=True)
         self.file.edit.textChanged.connect(self._on_path_changed)
@@ -59,6 +68,8 @@ class ExportDialog(RecordsDialog):
         if self._replaced not in (None, warned_of):
             return
 
+        columns = self._columns if self.kind.currentIndex() == _SHOWN_COLUMNS else ()
+
         def export(job: Job) -> None:
             told = ""
 
@@ -72,7 +83,11 @@ class ExportDialog(RecordsDialog):
                     job.send(told := reason)
 
             with closing(self.give_way.between(source.read(job.cancelled, progress, on_wait))) as records:
-                self._count = export_records(records, path, self._formats, job.cancelled, replaces=path == warned_of)
+                if columns:
+                    decoder = Decoder(source.topic, self._formats["key"], self._formats["value"])
+                    self._count = export_columns(records, path, columns, decoder, job.cancelled, replaces=path == warned_of)
+                else:
+                    self._count = export_records(records, path, self._formats, job.cancelled, replaces=path == warned_of)
 
         self.context.settings.put(_FOLDER_KEY, str(path.parent))
         busy = tr("Exporting {topic}…").format(topic=source.topic)
@@ -98,14 +113,18 @@ class ExportDialog(RecordsDialog):
     def _update_extension(self) -> None:
         if (path := self._path()) is not None:
             self.file.edit.setText(str(path))
+        self._on_path_changed()
 
     def _on_path_changed(self) -> None:
-        if (typed := self.file.path()) is not None and typed.suffix.lower() in _SUFFIXES:
-            self.kind.setCurrentIndex(_SUFFIXES.index(typed.suffix.lower()))
+        suffix = "" if (typed := self.file.path()) is None else typed.suffix.lower()
+        if suffix in _SUFFIXES and suffix != _SUFFIXES[self.kind.currentIndex()]:
+            self.kind.setCurrentIndex(_SUFFIXES.index(suffix))
         path = self._path()
         self._replaced = path if path is not None and os.path.exists(path) else None
         self.submit_button.setText(tr("Export") if self._replaced is None else tr("Replace"))
-        if self._replaced is None:
+        if self._replaced is None and self.kind.currentIndex() == _SHOWN_COLUMNS:
+            self.say(tr("The file is for a spreadsheet. It has only the columns of the table, so it cannot restore the records."))
+        elif self._replaced is None:
             self.say(tr("The file will contain complete records, so you can import it later."))
         else:
             self.say(tr("{name} already exists and will be replaced when the export completes.").format(name=self._replaced.name), "warn")

@@ -44,6 +44,8 @@ class RecordsFocus:
     """The decoded form of ``record``."""
     follows_writes: bool = False
     """Whether the view shows a written record without being reloaded."""
+    columns: tuple[str, ...] = ()
+    """The fields that the view shows as columns."""
 
 
 class RecordsPage(Protocol):

@@ -9,7 +9,6 @@ from kafkalab.analysis.recording.file import open_recording
 from kafkalab.records.record import TransactionStatus
 from kafkalab.ui.app.recordings import Recordings
 from kafkalab.ui.features.recordings.save_dialog import save
-from kafkalab.ui.features.records.model import KEY
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
 from kafkalab.ui.shell.services.records import show_records
 from tests.support.clients.sample_records import produce
@@ -31,7 +30,7 @@ def wait_for_end(live, topic, offset):
 
 def keys(view):
     view.records.need(0, view.records.rowCount())
-    return [view.records.index(row, KEY).data() for row in range(view.records.rowCount())]
+    return [view.records.index(row, view.records.paths.index("key")).data() for row in range(view.records.rowCount())]
 
 
 def test_a_newest_first_list_is_fresh_on_return(live):

@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QMenu
 from kafkalab import Lab
 from kafkalab.records.reading.latest_values import REMOVED_MAX
 from kafkalab.records.reading.listing import TAIL_ROWS_MAX
-from kafkalab.ui.features.records.model import KEY, MORE_ROWS, VALUE
+from kafkalab.records.table.columns import side_of
+from kafkalab.ui.features.records.model import MORE_ROWS
 from kafkalab.ui.features.topics.heading import topic_heading
 from kafkalab.ui.features.writing.delete_key_dialog import DeleteKeyDialog
 from kafkalab.ui.model.core.attachment import Attachment
@@ -47,7 +48,9 @@ def show_latest(live, topic, *pairs, policy="compact"):
 def shown(view):
     rows = range(view.records.rowCount())
     view.records.need(rows.start, rows.stop)
-    return [(view.records.index(row, KEY).data(), view.records.index(row, VALUE).data()) for row in rows]
+    sides = list(map(side_of, view.records.paths))
+    key, value = sides.index("key"), sides.index("value")
+    return [(view.records.index(row, key).data(), view.records.index(row, value).data()) for row in rows]
 
 
 def select(live, view, row):

@@ -12,9 +12,10 @@ from PySide6.QtWidgets import QApplication, QInputDialog, QMenu, QTabBar
 from kafkalab import Lab
 from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
+from kafkalab.records.table.columns import TIME, VALUE
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records import detail
-from kafkalab.ui.features.records.model import FIRST_ROWS, KEY, TIME, VALUE
+from kafkalab.ui.features.records.model import FIRST_ROWS
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
@@ -22,6 +23,7 @@ from kafkalab.ui.shell.services.records import focus_of, show_records
 from tests.support.clients.sample_records import orders, produce
 from tests.support.window.clicks import click_in_sidebar
 from tests.support.window.live_window import open_window
+from tests.support.window.records import enter, texts
 
 pytestmark = [pytest.mark.integration, pytest.mark.qt_log_ignore("This plugin does not support")]
 
@@ -57,20 +59,8 @@ def view(live):
     return view
 
 
-def enter(field, text):
-    field.selectAll()
-    QTest.keyClicks(field, text)
-    QTest.keyClick(field, Qt.Key.Key_Return)
-
-
-def texts(live, view, column=KEY):
-    """Return a column's text for the visible rows, once loading has finished."""
-    live.wait(lambda: not view.records.is_busy and all(map(view.records.line, view.table.visible_rows())))
-    return [view.records.index(row, column).data() for row in view.table.visible_rows()]
-
-
 def select(live, view, row):
-    QTest.mouseClick(view.table.viewport(), LEFT, pos=view.table.visualRect(view.records.index(row, KEY)).center())
+    QTest.mouseClick(view.table.viewport(), LEFT, pos=view.table.visualRect(view.records.index(row, 0)).center())
     live.wait(lambda: view.selected.detail)
     return view.selected.pane
 
@@ -121,7 +111,7 @@ def test_the_name_of_a_field_is_completed(live, view):
 def test_the_time_sort_arrow_appears_only_if_rows_are_sorted_by_time(live, view):
     header = view.table.horizontalHeader()
     texts(live, view)
-    assert header.sortIndicatorSection() == TIME and "not by time" not in view.summary.whole_text()
+    assert header.sortIndicatorSection() == view.records.paths.index(TIME) and "not by time" not in view.summary.whole_text()
     live.lab.create_topic("late", 2)
     produce(live.lab, "late", [{"key": str(hour), "partition": 0, "timestamp": FIRST_MS + hour} for hour in (1, 5, 2)])
     live.wait(lambda: "late" in live.context.cluster.topics)
@@ -239,7 +229,9 @@ def test_records_are_decoded_and_searched_by_a_schema(live, view, tmp_path):
     live.wait(lambda: "readings" in live.context.cluster.topics)
     show_records(live.context, "readings")
     view.bar.value_format.choose(FormatChoice(FormatKind.AVRO, str(schema)))
-    assert texts(live, view, VALUE)[0] == "▲ ff"
+    live.wait(lambda: "value.degrees" in view.records.paths)
+    assert texts(live, view, "value.degrees") == ["▲ ff", "30", "7"]
+    view.columns.add(VALUE)
     enter(view.bar.search, "value.degrees > 20")
     assert list(map(json.loads, texts(live, view, VALUE))) == [{"degrees": 30}]
 
@@ -249,8 +241,10 @@ def test_messages_from_the_reader_process_are_translated(live, view, request):
     use_language("ko")
     view.bar.value_format.choose(FormatChoice(FormatKind.INT32))
     request.addfinalizer(lambda: view.bar.value_format.choose(FormatChoice(FormatKind.AUTO)))
+    texts(live, view)
+    view.columns.add(VALUE)
     assert texts(live, view, VALUE)[0].startswith("▲")
-    assert "바이트" in view.records.index(0, VALUE).data(Qt.ItemDataRole.ToolTipRole)
+    assert "바이트" in view.records.index(0, view.records.paths.index(VALUE)).data(Qt.ItemDataRole.ToolTipRole)
     enter(view.bar.search, "value.amount >")
     texts(live, view)
     assert "필터" in view.message.text()

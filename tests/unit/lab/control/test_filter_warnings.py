@@ -13,6 +13,7 @@ from kafkalab.client.errors import ConnectionFailed
 from kafkalab.cluster.errors import InvalidArgument
 from kafkalab.lab.control.app import NOTICE_BYTES_MAX
 from kafkalab.records import finding
+from kafkalab.records.reading import filter_check
 from tests.support.http_calls import call
 
 pytestmark = pytest.mark.integration
@@ -92,7 +93,7 @@ def test_a_check_that_cannot_read_its_sample_fails_only_a_strict_search(lab, top
         raise ConnectionFailed("The leader has gone.")
 
     topic = topic_with(PARCEL)
-    monkeypatch.setattr(finding, "latest_records", fail)
+    monkeypatch.setattr(filter_check, "latest_records", fail)
     assert offsets(lab.find_records(topic, "value.weight = 3")) == [0]
     with pytest.raises(HostError):
         lab.find_records(topic, "value.weight = 3", strict=True)

@@ -15,10 +15,10 @@ from kafkalab.client.client import KafkaClient
 from kafkalab.client.errors import ClientError, ConnectionFailed, Unreachable
 from kafkalab.cluster.errors import InvalidArgument, TaskFailed
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.records import finding, seeding
+from kafkalab.records import seeding
 from kafkalab.records.formats import RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
-from kafkalab.records.reading import committed
+from kafkalab.records.reading import committed, filter_check
 from kafkalab.records.reading.logs import FetchedLogs
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.http_calls import call
@@ -130,7 +130,7 @@ def test_text_that_looks_like_a_comparison_can_be_found(lab, topic):
 
 
 def test_a_rare_or_quoted_field_is_no_typo(lab, topic, monkeypatch):
-    monkeypatch.setattr(finding, "OFFSETS_SAMPLED", 1)
+    monkeypatch.setattr(filter_check, "OFFSETS_SAMPLED", 1)
     lab.produce(topic, {"items": [{"errors": 2}]})
     lab.produce(topic, {"items": [{"error": 1}]})
     assert values(lab, topic, "value.items[*].errors > 5") == []

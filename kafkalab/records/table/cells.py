@@ -1,0 +1,48 @@
+"""Shortens the values of fields for a table's cells."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.exact_json import json_beginning
+from kafkalab.records.reading.shown import CELL_CHARACTERS, FieldCell
+from kafkalab.records.record import ListedRecord
+from kafkalab.records.search.projection import Absent, project
+from kafkalab.records.table.columns import HEADERS, KEY, VALUE, names_an_id
+from kafkalab.records.table.sampling import sampled_fields
+from kafkalab.records.table.values import amount_in, read_columns
+
+
+def field_cells(records: Sequence[ListedRecord], paths: Sequence[str], decoder: Decoder) -> list[dict[str, FieldCell]]:
+    """Return each record's cells by path.
+
+    :raises FilterError: if a path is invalid.
+    """
+    rows: list[dict[str, FieldCell]] = [{} for _ in records]
+    for path, column in zip(paths, read_columns(records, paths, decoder), strict=True):
+        may_be_amount = not names_an_id(path)
+        for row, data in zip(rows, column, strict=True):
+            row[path] = _cell(data, may_be_amount=may_be_amount)
+    return rows
+
+
+def field_examples(records: Sequence[ListedRecord], decoder: Decoder) -> dict[str, str]:
+    """Return the paths of the fields in these records, each with the text of one of its values. An object or a null has no text."""
+    roots = (KEY, VALUE, HEADERS)
+    examples = {}
+    for root, column in zip(roots, project([record for record in records if record.is_data], roots, decoder), strict=True):
+        for path, values in sampled_fields(root, column).items():
+            example = next((data for data in values.values() if not isinstance(data, dict)), None)
+            examples[path] = _cell(example, may_be_amount=False).text
+    return examples
+
+
+def _cell(data: Any, *, may_be_amount: bool) -> FieldCell:
+    if data is None:
+        return FieldCell("null")
+    if isinstance(data, Absent):
+        return FieldCell("missing" if data is Absent.MISSING else "undecodable")
+    text = data if isinstance(data, str) else json_beginning(data, CELL_CHARACTERS + 1)
+    if len(text) > CELL_CHARACTERS:
+        text = text[:CELL_CHARACTERS] + "…"
+    return FieldCell("amount" if may_be_amount and amount_in(data) is not None else "text", text)
