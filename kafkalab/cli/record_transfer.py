@@ -27,10 +27,10 @@ from kafkalab.common.terminal_output import write_utf8
 from kafkalab.common.texts import counted
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.errors import Errors
-from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.fit import TopicFit
 from kafkalab.records.files.importing import RecordFile
+from kafkalab.records.files.json_lines import write_line
 from kafkalab.records.files.limits import Limits
 from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, Survey
 from kafkalab.records.formats import FormatError, FormatKind, open_format
@@ -236,7 +236,7 @@ def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
     try:
         for row in rows:
             _raise_if_cancelled(cancel)
-            write_utf8(write_json(row) + "\n", only_on_terminal=True)
+            write_utf8(write_line(row) + "\n", only_on_terminal=True)
             count += 1
         sys.stdout.flush()
     except BrokenPipeError:

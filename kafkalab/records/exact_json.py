@@ -19,7 +19,7 @@ DIGITS_MAX: Final = 4300
 The value matches Python's own limit for integers.
 """
 
-_NEGATIVE_ZERO: Final = re.compile(r"-0(?![.\d])")
+NEGATIVE_ZERO: Final = re.compile(r"-0(?![.\d])")
 _REASONS: Final = (
     ("Expecting property name", translatable("expected a property name in double quotes")),
     ("Expecting ':'", translatable("expected a colon")),
@@ -129,7 +129,7 @@ def read_json(text: str, *, allow_nan: bool = True, allow_repeated_names: bool =
     :raises JsonError: if the text cannot be parsed.
     :raises RepeatedNameError: if an object repeats a name, and that is not allowed. Otherwise, its last member counts.
     """
-    data, end = _read(text, 0, _decoder(_NEGATIVE_ZERO.search(text) is not None, allow_nan, allow_repeated_names))
+    data, end = _read(text, 0, _decoder(NEGATIVE_ZERO.search(text) is not None, allow_nan, allow_repeated_names))
     if end < len(text):
         raise JsonError(text, end, _reason("Extra data"))
     return data

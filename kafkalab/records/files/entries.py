@@ -8,8 +8,9 @@ from typing import Any, Final, NamedTuple, Self
 
 from kafkalab.common.text_files import encoding_of
 from kafkalab.common.texts import translatable
-from kafkalab.records.exact_json import JsonError, read_json, read_json_at
+from kafkalab.records.exact_json import JsonError, read_json_at
 from kafkalab.records.files import tables
+from kafkalab.records.files.json_lines import read_line
 from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, RowLayout, at_line
 from kafkalab.records.formats import FormatError
 
@@ -34,7 +35,9 @@ class Entry(NamedTuple):
 class EntryReader:
     """Reads a file once, from start to end. Empty lines are skipped."""
 
-    def __init__(self, options: ImportOptions, *, keeps_invalid_bytes: bool = False) -> None:
+    def __init__(self, options: ImportOptions, *, keeps_invalid_bytes: bool = False, is_exact: bool = True) -> None:
+        """Unless ``is_exact``, the numbers in JSON data may be rounded."""
+        self._is_exact = is_exact
         self._options = options
         self._path = path = options.path
         if not path.is_file():
@@ -75,7 +78,7 @@ class EntryReader:
         if not options.describes_table and (first.startswith("{") or re.match(r"\[\s*(\{|$)", first)):
             is_one_a_line = (first.endswith("}") and first[0] == "{") or (first.endswith("]") and len(filled) > 1)
             self.is_json = True
-            return _json_lines(lines) if is_one_a_line else self._json_documents(lines)
+            return _json_lines(lines, self._is_exact) if is_one_a_line else self._json_documents(lines)
         must_be_table = options.describes_table or suffix in TABLE_SUFFIXES
         may_be_table = options.layout is not RowLayout.AUTO and suffix not in JSON_SUFFIXES and tables.is_likely_table(self.head)
         if first and (must_be_table or may_be_table or tables.has_record_header(self.head)):
@@ -84,7 +87,7 @@ class EntryReader:
         self.is_json = suffix in JSON_SUFFIXES
         if suffix == ".json":
             return self._json_documents(lines)
-        return _json_lines(lines) if self.is_json else _plain(lines)
+        return _json_lines(lines, self._is_exact) if self.is_json else _plain(lines)
 
     def exact_lines(self) -> Iterator[bytes]:
         """Yield each line that is not empty, as UTF-8. Whitespace and NUL bytes are kept."""
@@ -152,12 +155,12 @@ def _plain(lines: Iterator[str]) -> Iterator[Entry]:
     return (Entry(number, None, line.rstrip("\r\n")) for number, line in enumerate(lines, 1) if not line.isspace())
 
 
-def _json_lines(lines: Iterator[str]) -> Iterator[Entry]:
+def _json_lines(lines: Iterator[str], is_exact: bool) -> Iterator[Entry]:
     for number, line in enumerate(lines, 1):
         # Strip byte order marks from every line. If several files were concatenated, each of them may have started with one.
         if text := line.lstrip("\ufeff").strip():
             try:
-                data = read_json(text)
+                data = read_line(text, is_exact=is_exact)
             except JsonError as error:
                 raise _not_json(number, error) from None
             yield Entry(number, data, text)

@@ -19,6 +19,7 @@ from kafkalab.engine.record.batch import SEQUENCE_MAX, BinaryName
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.exact_json import JsonError, read_json, write_json
 from kafkalab.records.files import formulas, spreadsheets
+from kafkalab.records.files.json_lines import write_line
 from kafkalab.records.formats import Decoded, Format, FormatChoice, FormatError, FormatKind, decode_or_guess, open_format
 from kafkalab.records.record import ListedRecord, TransactionStatus
 from kafkalab.records.writing.producer import NewRecord
@@ -63,7 +64,7 @@ def export_records(
     formats = {part: open_format(choice) for part, choice in choices.items()}
     count = 0
     with export_file(path, cancel, replaces=replaces) as file:
-        write = _csv_writer(file) if _is_csv(path) else lambda row: file.write(write_json(row) + "\n")
+        write = _csv_writer(file) if _is_csv(path) else lambda row: file.write(write_line(row) + "\n")
         for record in records:
             if cancel.is_set():
                 break
@@ -155,12 +156,13 @@ def _adds_meaning(decoded: Decoded) -> bool:
 
 
 def _exported(decoded: Decoded) -> Any:
-    if decoded.choice.kind is not FormatKind.TEXT and ("NaN" in decoded.text or "Infinity" in decoded.text):
+    """Return the decoded data, or its text if a file cannot hold it as JSON: because of NaN, or an unpaired surrogate."""
+    text = decoded.text
+    if "NaN" in text or "Infinity" in text or "\\u" in text:
         try:
-            read_json(decoded.text, allow_nan=False)
-        except JsonError:
-            # NaN is not valid JSON, so store the decoded data as a string.
-            return decoded.text
+            write_json(read_json(text, allow_nan=False)).encode()
+        except JsonError, UnicodeEncodeError:
+            return text
     return decoded.data
 
 

@@ -1,7 +1,7 @@
 """Reads records from a file: an export, JSON documents, a table, or lines of text.
 
-The file is read up to three times: to detect its layout, to validate the records, and to send them. The importer does not silently guess.
-If the options leave something ambiguous, it reports the ambiguity in the :class:`Survey`.
+The file is read to detect its layout, and again to validate the records. A very large one is read a third time, to send them. The importer
+does not silently guess. If the options leave something ambiguous, it reports the ambiguity in the :class:`Survey`.
 """
 
 import re
@@ -13,6 +13,7 @@ from typing import Any, Final
 from kafkalab.common.texts import translatable
 from kafkalab.records.files import formulas, layouts, spreadsheets
 from kafkalab.records.files.cells import CellTypes
+from kafkalab.records.files.checked import CheckedRecords
 from kafkalab.records.files.entries import Entry, EntryReader
 from kafkalab.records.files.fields import (
     content_of,
@@ -25,6 +26,7 @@ from kafkalab.records.files.fields import (
     timestamp_in,
 )
 from kafkalab.records.files.fit import TopicFit
+from kafkalab.records.files.json_lines import write_line
 from kafkalab.records.files.limits import Limits
 from kafkalab.records.files.options import FileRejected, ImportOptions, ProblemKind, RowLayout, Survey, at_line
 from kafkalab.records.files.origins import BOOKKEEPING, Origin, origin_of, restore
@@ -91,7 +93,7 @@ class _RawBytesFormat(Format):
 
 
 class RecordFile:
-    """A file to import. :meth:`check` validates the whole file, and :meth:`records` then reads it again for sending."""
+    """A file to import. :meth:`check` validates the whole file, and :meth:`records` then provides its records for sending."""
 
     def __init__(self, options: ImportOptions) -> None:
         self.options = options
@@ -107,6 +109,7 @@ class RecordFile:
         """The line numbers where each import warning or note occurred. Only the first few are kept."""
         self._topics: set[str] = set()
         self._stamp: tuple[int, int] | None = None
+        self._checked: CheckedRecords | None = None
 
     def check(
         self, progress: Callable[[int], None] = lambda count: None, limits: Limits | None = None, fit: TopicFit | None = None
@@ -120,6 +123,7 @@ class RecordFile:
         """
         survey, limits, last = self.survey, limits or Limits(), None
         self._detect_layout(lambda: progress(0))
+        checked = CheckedRecords()
         with closing(self._read()) as records:
             for last, record in records:
                 try:
@@ -131,6 +135,7 @@ class RecordFile:
                     self._mark(ProblemKind.OLD_TIMESTAMPS, last.line)
                 if fit is not None:
                     fit.take(record)
+                checked.add(record)
                 survey.count += 1
                 if survey.count <= PREVIEW_RECORDS:
                     survey.preview.append(record)
@@ -144,8 +149,14 @@ class RecordFile:
         self._summarize(last)
         if fit is not None:
             survey.notes += fit.warnings(self._topics)
+        self._checked = checked if checked.is_complete else None
 
     def records(self) -> Records:
+        if self._checked is not None:
+            # Opening the file reports a change, which the user would expect to see imported.
+            with self._opened():
+                yield from self._checked
+            return
         self._detect_layout(lambda: None)
         with closing(self._read()) as records:
             for _, record in records:
@@ -154,12 +165,12 @@ class RecordFile:
     # --- reading ---------------------------------------------------------------------------------
 
     @contextmanager
-    def _opened(self) -> Iterator[EntryReader]:
+    def _opened(self, *, is_exact: bool = True) -> Iterator[EntryReader]:
         path = self.options.path
         if path.suffix == ".part":
             raise FormatError(translatable("{name} is incomplete. Export or download it again.").format(name=path.name))
         try:
-            with EntryReader(self.options) as reader:
+            with EntryReader(self.options, is_exact=is_exact) as reader:
                 self._check_unchanged()
                 yield reader
                 self._check_unchanged()
@@ -176,7 +187,7 @@ class RecordFile:
         if self._is_decided:
             return
         survey, is_open = self.survey, self.options.layout is RowLayout.AUTO
-        with self._opened() as reader:
+        with self._opened(is_exact=False) as reader:
             entries = self._inspect_entries(reader.entries(), tick)
             if reader.has_raw_bytes:
                 self.formats = {part: _RawBytesFormat(chosen) for part, chosen in self.formats.items()}
@@ -238,7 +249,7 @@ class RecordFile:
         written = entry.data if isinstance(entry.data, dict) else {}
         fields = _fields(written)
         # Finding the sources is slow, and a typical export needs none.
-        if not self.survey.is_table and written and (has_json_content(fields) or has_repeated_names(entry.text)):
+        if not self.survey.is_table and written and (has_json_content(fields) or _repeats_names(entry)):
             written = with_sources(written, entry.text, 1)
             reject_repeated(written, field_sources(tuple(written)).values())
             fields = _fields(written)
@@ -388,6 +399,11 @@ class RecordFile:
             survey.notes.append(_REORDERED)
         if survey.origin in (Origin.KAFBAT, Origin.CONTROL_CENTER) and "value" not in self._encoded:
             survey.notes.append(_SHOWN_ONLY.format(program=survey.origin))
+
+
+def _repeats_names(entry: Entry) -> bool:
+    # A line of an export is just its data written again, so no member has been lost in parsing.
+    return write_line(entry.data) != entry.text and has_repeated_names(entry.text)
 
 
 def _fields(written: dict[str, Any]) -> dict[str, Any]:

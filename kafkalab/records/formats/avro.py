@@ -14,7 +14,7 @@ from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.avro_parsing import parse_schema
 from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, AvroRecord, AvroSource, Bytes, LimitError, NoExampleError, Sink, Sketch
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Wanted, pick_nothing
+from kafkalab.records.formats.picking import MISMATCH, UNREAD, PayloadPicker, Wanted, pick_nothing
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Reading, Schema, brief, file_text, invalid_schema, no_example
 
@@ -54,19 +54,19 @@ class AvroSchema(Schema):
         if isinstance(self._type, Bytes):
             return pick_nothing
 
+        read = self._type.reader(wanted)
+
         def pick(payload: bytes) -> Any:
             source = AvroSource(payload)
             try:
-                data = self._type.pick(source, wanted)
+                data = read(source)
             except LimitError, RecursionError:
                 return UNREAD
             except IndexError, ApiError:
-                raise self._mismatch() from None
-            if not source.is_at_end:
-                raise self._mismatch()
-            return data
+                return MISMATCH
+            return data if source.at == len(payload) else MISMATCH
 
-        return pick
+        return lambda payloads: list(map(pick, payloads))
 
     def may_define(self, symbol: str) -> bool:
         return any(f'"{symbol}"' in text for text in chain([self._text], self._others()))
@@ -89,10 +89,7 @@ class AvroSchema(Schema):
             raise FormatError(message.format(name=brief(self._type.name))) from None
         except IndexError, ApiError:
             pass  # Do not report a byte position, because the actual mismatch may be well before the point where decoding failed.
-        raise self._mismatch()
-
-    def _mismatch(self) -> FormatError:
-        return FormatError(translatable("The data does not match the schema {name}.").format(name=brief(self._type.name)))
+        raise FormatError(translatable("The data does not match the schema {name}.").format(name=brief(self._type.name)))
 
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         data = parse_json(text, allow_repeated_names=False)

@@ -41,6 +41,13 @@ DEFAULT_BYTES_MAX: Final = 50_000_000
 """A record is rejected if filling in its defaults would add more than this."""
 _LONG_OR_NEGATIVE: Final = 0x81
 """If a varint's first byte has neither of these bits, its value is half that byte."""
+_SIZED: Final = -1
+_VARINT: Final = -2
+_UNION: Final = -3
+_OTHER: Final = -4
+
+_Stride = tuple[int, Any]
+"""A type's ``stride``, and the type."""
 
 
 class LimitError(Exception):
@@ -65,7 +72,7 @@ class AvroSource(Allowance):
     """Holds the Avro decoder's input, and limits the number of JSON characters that the decoder may produce."""
 
     def __init__(self, payload: bytes) -> None:
-        super().__init__(SHOWN_CHARACTERS_MIN + SHOWN_CHARACTERS_PER_BYTE * len(payload))
+        self._left = SHOWN_CHARACTERS_MIN + SHOWN_CHARACTERS_PER_BYTE * len(payload)
         self.payload = payload
         self.at = 0
         self.problem = ""
@@ -94,12 +101,43 @@ class AvroSource(Allowance):
         return self.payload[begin:end]
 
     def text(self) -> str:
-        content = self.take(self.size())
+        payload = self.payload
+        # Most strings are short, and the two calls would take half of the time.
+        if not (byte := payload[self.at]) & _LONG_OR_NEGATIVE and (end := self.at + 1 + (byte >> 1)) <= len(payload):
+            content = payload[self.at + 1 : end]
+            self.at = end
+        else:
+            content = self.take(self.size())
         try:
             return content.decode()
         except UnicodeDecodeError:
             self.problem = translatable("A string in this record is not valid UTF-8. Invalid bytes are shown as �.")
             return content.decode(errors="replace")
+
+    def skip(self, strides: list[_Stride]) -> None:
+        """Step over values, and reject the same bytes as reading them would. A position past the end is left for the caller to notice."""
+        payload = self.payload
+        at = self.at
+        for stride, kind in strides:
+            if stride == _UNION and not (byte := payload[at]) & _LONG_OR_NEGATIVE:
+                stride, kind = kind.strides[byte >> 1]
+                at += 1
+            if stride == _SIZED and not (byte := payload[at]) & _LONG_OR_NEGATIVE:
+                at += 1 + (byte >> 1)
+            elif stride >= 0:
+                at += stride
+            elif stride == _VARINT:
+                first = at
+                while payload[at] >= 0x80:
+                    at += 1
+                at += 1
+                if at - first > VARLONG_BYTES_MAX:
+                    raise IndexError(at)
+            else:
+                self.at = at
+                kind.skip(self)
+                at = self.at
+        self.at = at
 
     def items(self) -> Iterator[int]:
         """Yield once for each item of an array or a map.
@@ -150,17 +188,19 @@ class Sketch(Allowance):
 class AvroType(ABC):
     name: str
     """The name that identifies this type as a union branch, as in Avro's JSON encoding."""
+    stride = _OTHER
+    """The size of each value in bytes, or else a negative constant that tells :meth:`AvroSource.skip` how to find it."""
 
     @abstractmethod
     def read(self, source: AvroSource) -> Any: ...
 
     def skip(self, source: AvroSource) -> None:
-        """Step over a value, and reject the same bytes as :meth:`read`. A position past the end may be left for the caller to notice."""
+        """Step over a value for which ``stride`` is not enough."""
         self.read(source)
 
-    def pick(self, source: AvroSource, wanted: Wanted) -> Any:
-        """Read a value, of which only some members are needed."""
-        return self.read(source)
+    def reader(self, wanted: Wanted) -> Callable[[AvroSource], Any]:
+        """Return a function that reads a value, of which only some members are needed. If none are named, all are needed."""
+        return self.read
 
     @abstractmethod
     def write(self, data: Any, path: str, sink: Sink) -> None:
@@ -192,6 +232,8 @@ class _Scalar(AvroType):
 
 
 class _Null(_Scalar):
+    stride = 0
+
     def read(self, source: AvroSource) -> None:
         return None
 
@@ -204,11 +246,10 @@ class _Null(_Scalar):
 
 
 class _Boolean(_Scalar):
+    stride = 1
+
     def read(self, source: AvroSource) -> bool:
         return source.take(1) != b"\0"
-
-    def skip(self, source: AvroSource) -> None:
-        source.at += 1
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, bool):
@@ -222,17 +263,10 @@ class _Boolean(_Scalar):
 class _Integer(_Scalar):
     """An int or a long, which may represent a date or a time."""
 
-    def read(self, source: AvroSource) -> int | str:
-        return self._shown(source.long())
+    stride = _VARINT
 
-    def skip(self, source: AvroSource) -> None:
-        payload = source.payload
-        last = source.at
-        while payload[last] >= 0x80:
-            last += 1
-        if last - source.at >= VARLONG_BYTES_MAX:
-            raise IndexError(last)
-        source.at = last + 1
+    def read(self, source: AvroSource) -> int | str:
+        return self._shown(source.long()) if self._logical else source.long()
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         number = 0 if isinstance(data, Decimal) and str(data) == "-0" else data
@@ -259,12 +293,10 @@ class _Floating(_Scalar):
     def __init__(self, name: str, schema: dict[str, Any]) -> None:
         super().__init__(name, schema)
         self._layout = struct.Struct("<f" if name == "float" else "<d")
+        self.stride = self._layout.size
 
     def read(self, source: AvroSource) -> float:
-        return self._shown(source.take(self._layout.size))
-
-    def skip(self, source: AvroSource) -> None:
-        source.at += self._layout.size
+        return self._shown(source.take(self.stride))
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         content = self._pack(data)
@@ -302,6 +334,8 @@ class _Floating(_Scalar):
 
 
 class _String(_Scalar):
+    stride = _SIZED
+
     def read(self, source: AvroSource) -> str:
         return source.text()
 
@@ -360,10 +394,6 @@ class _Binary(_Scalar):
         source.spend(len(data))
         return data
 
-    def skip(self, source: AvroSource) -> None:
-        size = source.size() if self._size is None else self._size
-        source.at += size
-
     def write(self, data: Any, path: str, sink: Sink) -> None:
         (sink.sized if self._size is None else sink.put)(self.stored(data, path, is_default=sink.is_in_default))
 
@@ -373,13 +403,13 @@ class _Binary(_Scalar):
 
 
 class Bytes(_Binary):
-    pass
+    stride = _SIZED
 
 
 class Fixed(_Binary):
     def __init__(self, name: str, schema: dict[str, Any]) -> None:
         super().__init__(name, schema)
-        self._size = schema["size"]
+        self._size = self.stride = schema["size"]
 
     def canonical(self, defined: set[str]) -> Any:
         return self._definition(defined, "fixed", lambda: {"size": self._size})
@@ -432,8 +462,9 @@ class Array(AvroType):
         return [self._items.read(source) for _ in source.items()]
 
     def skip(self, source: AvroSource) -> None:
+        strides = [(self._items.stride, self._items)]
         for _ in source.items():
-            self._items.skip(source)
+            source.skip(strides)
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, list):
@@ -464,9 +495,10 @@ class Map(AvroType):
         return {source.text(): self._values.read(source) for _ in source.items()}
 
     def skip(self, source: AvroSource) -> None:
+        strides = [(self._values.stride, self._values)]
         for _ in source.items():
-            source.take(source.size())
-            self._values.skip(source)
+            source.text()
+            source.skip(strides)
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
@@ -492,9 +524,11 @@ class AvroRecord(AvroType):
         self.fields: dict[str, AvroType] = {}
         self.defaults: dict[str, Any] = {}
         self._characters = 0
+        self._strides: list[_Stride] = []
 
     def add_field(self, name: str, kind: AvroType) -> None:
         self.fields[name] = kind
+        self._strides.append((kind.stride, kind))
         self._characters += len(name) + VALUE_CHARACTERS
 
     def read(self, source: AvroSource) -> dict[str, Any]:
@@ -503,20 +537,32 @@ class AvroRecord(AvroType):
 
     def skip(self, source: AvroSource) -> None:
         source.spend(self._characters)
-        for field in self.fields.values():
-            field.skip(source)
+        source.skip(self._strides)
 
-    def pick(self, source: AvroSource, wanted: Wanted) -> dict[str, Any]:
-        source.spend(self._characters)
-        data = {}
+    def reader(self, wanted: Wanted) -> Callable[[AvroSource], Any]:
+        if not wanted:
+            return self.read
+        # Each wanted field, after the fields to skip before it.
+        steps = []
+        skipped: list[_Stride] = []
         for name, field in self.fields.items():
-            if name not in wanted:
-                field.skip(source)
-            elif wanted[name]:
-                data[name] = field.pick(source, wanted[name])
+            if name in wanted:
+                steps.append((skipped, name, field.reader(wanted[name])))
+                skipped = []
             else:
-                data[name] = field.read(source)
-        return data
+                skipped.append((field.stride, field))
+
+        def read(source: AvroSource) -> dict[str, Any]:
+            source.spend(self._characters)
+            data = {}
+            for before, name, read_field in steps:
+                if before:
+                    source.skip(before)
+                data[name] = read_field(source)
+            source.skip(skipped)
+            return data
+
+        return read
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         if not isinstance(data, dict):
@@ -561,8 +607,11 @@ class Union(AvroType):
     Both forms are accepted when encoding.
     """
 
+    stride = _UNION
+
     def __init__(self, branches: list[AvroType]) -> None:
         self._branches = branches
+        self.strides: list[_Stride] = [(branch.stride, branch) for branch in branches]
         self._is_choice = sum(branch.name != "null" for branch in branches) > 1
         self.name = " | ".join(branch.name for branch in branches) or "[]"
 
@@ -570,11 +619,11 @@ class Union(AvroType):
         branch = self._branches[source.size()]
         return self._shown(branch, branch.read(source), source)
 
-    def skip(self, source: AvroSource) -> None:
-        self._branches[source.size()].skip(source)
-
-    def pick(self, source: AvroSource, wanted: Wanted) -> Any:
-        return self.read(source) if self._is_choice else self._branches[source.size()].pick(source, wanted)
+    def reader(self, wanted: Wanted) -> Callable[[AvroSource], Any]:
+        if self._is_choice:
+            return self.read
+        readers = [branch.reader(wanted) for branch in self._branches]
+        return lambda source: readers[source.size()](source)
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
         sink.spend(len(self._branches))

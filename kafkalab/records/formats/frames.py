@@ -81,11 +81,6 @@ def frame_of(content: bytes) -> Frame | None:
     return None
 
 
-def may_be_framed(content: bytes) -> bool:
-    """Whether :func:`frame_of` finds a header. This is quicker for the usual one."""
-    return schema_id_of(content) is not None or frame_of(content) is not None
-
-
 def framed(prefix: bytes, payload: bytes) -> bytes:
     """Return the payload with its wire format header. ``prefix`` is the header, including any Protobuf message identifier."""
     if prefix.startswith(GLUE_ZLIB):

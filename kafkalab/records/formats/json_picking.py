@@ -9,14 +9,14 @@ from kafkalab.records.exact_json import Number
 from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Wanted
 
 _NEGATIVE_ZERO: Final = re.compile(rb"-0[,}\]\s]")
+"""msgspec reads -0 as 0."""
 
 
 def json_picker(wanted: Wanted) -> PayloadPicker:
     decode = msgspec.json.Decoder(_object_type(wanted), float_hook=Number).decode
 
     def pick(content: bytes) -> Any:
-        # msgspec reads -0 as 0.
-        if _NEGATIVE_ZERO.search(content):
+        if content[:1] != b"{" or _NEGATIVE_ZERO.search(content):
             return UNREAD
         try:
             # It does not check the UTF-8 of the members that it skips.
@@ -24,7 +24,7 @@ def json_picker(wanted: Wanted) -> PayloadPicker:
         except msgspec.DecodeError, ValueError, ArithmeticError, RecursionError:
             return UNREAD
 
-    return pick
+    return lambda contents: list(map(pick, contents))
 
 
 def _object_type(wanted: Wanted) -> Any:

@@ -3,7 +3,6 @@
 import threading
 from abc import abstractmethod
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import cache, lru_cache, partial
 from pathlib import Path
@@ -15,7 +14,7 @@ from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatE
 from kafkalab.records.formats.compressed import MAGICS, unpack
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of
-from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Picker, Wanted, pick_nothing
+from kafkalab.records.formats.picking import MISMATCH, UNREAD, PayloadPicker, Picker, Wanted, pick_in_groups, pick_nothing
 from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
 from kafkalab.records.formats.recognising import CONTAINER, SCHEMALESS_FORMATS, needs_schema_file, recognise
 from kafkalab.records.formats.recorded import schemas_in
@@ -28,6 +27,8 @@ if TYPE_CHECKING:
 
 PICKERS_MAX: Final = 256
 """For how many schemas a format remembers how to read the wanted fields."""
+PICKED_GROWTH_MAX: Final = 32
+"""Compressed data that grows by more than this factor is left to the full decoder."""
 
 
 class SchemaFormat(Format):
@@ -70,24 +71,21 @@ class SchemaFormat(Format):
         return read.decoded(_pinned(self.choice, read.message, None, b"", header.schema_id), label)
 
     def _framed_picker(self, wanted: Wanted, schema_of: Callable[[int], Schema]) -> PayloadPicker:
-        """The quick counterpart of :meth:`_decode_framed`, for Confluent's wire format. It raises any ``FormatError``."""
+        """The quick counterpart of :meth:`_decode_framed`, for Confluent's wire format."""
 
         @lru_cache(maxsize=PICKERS_MAX)
-        def picker_for(prefix: bytes) -> tuple[PayloadPicker, tuple[str, ...]]:
+        def picker_for(prefix: bytes) -> PayloadPicker:
             found = frame_of(prefix)
             if found is None or not found.is_likely:
-                return pick_nothing, ()
+                return pick_nothing
             schema = schema_of(int(found.schema))
-            return schema.picker(wanted, self.choice.message, is_framed=True), schema.messages
+            pick = schema.picker(wanted, self.choice.message, is_framed=True)
+            return partial(_pick_unless_named, pick, schema.messages) if schema.messages else pick
 
-        def pick(content: bytes) -> Any:
-            pick_payload, messages = picker_for(content[:FRAME_BYTES])
-            payload = content[FRAME_BYTES:]
-            if messages and payload[:1] != b"\0" and named_message(Framing.CONFLUENT, payload, messages)[0]:
-                return UNREAD
-            return pick_payload(payload)
+        def pick_group(contents: list[bytes], prefix: bytes) -> list[Any]:
+            return _try_picker(partial(picker_for, prefix), [content[FRAME_BYTES:] for content in contents])
 
-        return pick
+        return lambda contents: pick_in_groups(contents, [content[:FRAME_BYTES] for content in contents], pick_group)
 
     def _decode_without_indexes(self, schema: Schema, payload: bytes, found: Frame) -> Decoded | None:
         """Decode a Protobuf record that has no message indexes, as written by the KafkaJS schema registry client. Return None unless the
@@ -103,6 +101,21 @@ class SchemaFormat(Format):
             return None
         problem = translatable("The record has no Protobuf message indexes, so Confluent's deserializers may not be able to read it.")
         return Decoded(read.data, read.text, _pinned(self.choice, read.message, None, found.header), found.label(schema.title), problem)
+
+
+def _try_picker(load: Callable[[], PayloadPicker], payloads: list[bytes]) -> list[Any]:
+    """Pick from payloads, and leave them to the full decoder if their schema cannot be loaded or they do not fit it."""
+    try:
+        picked = load()(payloads)
+    except FormatError:
+        return pick_nothing(payloads)
+    return [UNREAD if data is MISMATCH else data for data in picked]
+
+
+def _pick_unless_named(pick: PayloadPicker, messages: tuple[str, ...], payloads: list[bytes]) -> list[Any]:
+    """Leave out the payloads that start with a message's name, as Apicurio writes them, and not with its indexes."""
+    is_named = [payload[:1] != b"\0" and bool(named_message(Framing.CONFLUENT, payload, messages)[0]) for payload in payloads]
+    return pick_in_groups(payloads, is_named, lambda group, named: pick_nothing(group) if named else pick(group))
 
 
 def _has_indexes(schema: Schema, header: SchemaHeader) -> bool:
@@ -158,18 +171,18 @@ class FileFormat(SchemaFormat):
         bare_picker = cache(lambda: self.writing_schema()[0].picker(wanted, self.choice.message, is_framed=False))
         pick_framed = self._framed_picker(wanted, lambda schema_id: self.writing_schema()[0])
 
-        def pick(content: bytes, header: SchemaHeader | None) -> Any:
-            if header is not None:
-                return UNREAD
+        def pick_bare(contents: list[bytes]) -> list[Any]:
+            try:
+                picked = bare_picker()(contents)
+            except FormatError:
+                return pick_nothing(contents)
             # Only Avro data can start with a zero byte and still have no schema id.
-            if self.choice.kind is FormatKind.AVRO or content[:1] != b"\0":
-                with suppress(FormatError):
-                    return bare_picker()(content)
-            with suppress(FormatError):
-                return pick_framed(content)
-            return UNREAD
+            if self.choice.kind is not FormatKind.AVRO:
+                picked = [MISMATCH if content[:1] == b"\0" else data for content, data in zip(contents, picked, strict=True)]
+            framed = iter(pick_framed([content for content, data in zip(contents, picked, strict=True) if data is MISMATCH]))
+            return [next(framed) if data is MISMATCH else data for data in picked]
 
-        return pick
+        return lambda contents, header: pick_bare(contents) if header is None else pick_nothing(contents)
 
     def decode_with_header(self, content: bytes, header: SchemaHeader) -> Decoded:
         # The message indexes refer to the registered schema, so a message that the user chose from the file takes precedence.
@@ -217,11 +230,10 @@ class RegistryFormat(SchemaFormat):
             schema = self._schema(header.schema_id)
             return schema.picker(wanted, self.choice.message, is_framed=_has_indexes(schema, header))
 
-        def pick(content: bytes, header: SchemaHeader | None) -> Any:
-            try:
-                return pick_framed(content) if header is None else picker_for(header)(header.message_indexes + content)
-            except FormatError:
-                return UNREAD
+        def pick(contents: list[bytes], header: SchemaHeader | None) -> list[Any]:
+            if header is None:
+                return pick_framed(contents)
+            return _try_picker(partial(picker_for, header), [header.message_indexes + content for content in contents])
 
         return pick
 
@@ -263,7 +275,12 @@ class AutoFormat(Format):
     def picker(self, wanted: Wanted) -> Picker:
         pick_framed = self._framed.picker(wanted)
         pick_json = TEXT.picker(wanted)
-        return lambda content, header: pick_json(content, None) if header is None and content[:1] != b"\0" else pick_framed(content, header)
+
+        def pick(contents: list[bytes], header: SchemaHeader | None) -> list[Any]:
+            has_schema = [header is not None or content[:1] == b"\0" for content in contents]
+            return pick_in_groups(contents, has_schema, lambda group, is_framed: (pick_framed if is_framed else pick_json)(group, header))
+
+        return pick
 
     def encode(self, text: str) -> bytes:
         return TEXT.encode(text)
@@ -319,12 +336,18 @@ def picker_of(chosen: Format, wanted: Wanted) -> Picker | None:
     if pick is None:
         return None
 
-    def pick_unpacked(content: bytes, header: SchemaHeader | None) -> Any:
-        if content.startswith(MAGICS):
-            try:
-                _, content = unpack(content)
-            except FormatError:
-                return UNREAD
-        return pick(content, header)
+    def pick_packed(content: bytes, header: SchemaHeader | None) -> Any:
+        try:
+            _, inner = unpack(content)
+        except FormatError:
+            return UNREAD
+        # The results for a whole batch are in memory together, and a batch of large ones could take gigabytes.
+        return pick([inner], header)[0] if len(inner) <= PICKED_GROWTH_MAX * len(content) else UNREAD
 
-    return pick_unpacked
+    def pick_any(contents: list[bytes], header: SchemaHeader | None) -> list[Any]:
+        def pick_group(group: list[bytes], is_packed: bool) -> list[Any]:
+            return [pick_packed(content, header) for content in group] if is_packed else pick(group, header)
+
+        return pick_in_groups(contents, [content.startswith(MAGICS) for content in contents], pick_group)
+
+    return pick_any

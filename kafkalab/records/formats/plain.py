@@ -6,7 +6,7 @@ from typing import Any, Final
 from kafkalab.common.texts import abridged, translatable
 from kafkalab.records.exact_json import JsonError, RepeatedNameError, read_json
 from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatError, FormatKind
-from kafkalab.records.formats.picking import UNREAD, Picker, Wanted
+from kafkalab.records.formats.picking import Picker, Wanted
 from kafkalab.records.formats.python_data import NativeJson
 
 PARSED_BYTES_MAX: Final = 2_000_000
@@ -49,7 +49,7 @@ class _VerbatimFormat(Format):
         from kafkalab.records.formats.json_picking import json_picker
 
         pick = json_picker(wanted)
-        return lambda content, header: pick(content) if content[:1] == b"{" else UNREAD
+        return lambda contents, header: pick(contents)
 
 
 class TextFormat(_VerbatimFormat):

@@ -12,19 +12,18 @@ import struct
 from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, Final, NamedTuple
 from uuid import UUID
 
 from google.protobuf.descriptor import FieldDescriptor as Field
-from google.protobuf.message import DecodeError, EncodeError
+from google.protobuf.message import DecodeError
 from google.protobuf.unknown_fields import UnknownFieldSet
 
 from kafkalab.common.texts import translatable
 from kafkalab.engine.protocol.primitives import uvarint
 from kafkalab.engine.protocol.protobuf_wire import GROUP_END, GROUP_START, LENGTH, MalformedMessage, read_fields
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.picking import UNREAD, Wanted
 from kafkalab.records.formats.proto_labels import is_repeated
 from kafkalab.records.formats.python_data import native_of
 from kafkalab.records.formats.schema import brief
@@ -35,7 +34,7 @@ thousand fields once the defaults are filled in.
 """
 DEPTH_MAX: Final = 100
 """A record that is nested deeper cannot be decoded or written."""
-_UNCOUNTED_BYTES_MAX: Final = 16_000
+UNCOUNTED_BYTES_MAX: Final = 16_000
 """For payloads larger than this, the number of encoded values is checked against the limit before the protobuf library allocates memory for
 them.
 """
@@ -106,8 +105,13 @@ class _Member(NamedTuple):
     """Converts a single scalar. None for messages and repeated fields."""
 
 
+def is_plain_object(descriptor: Any) -> bool:
+    """Whether a message is shown as an object of its fields. The well-known types have their own forms."""
+    return descriptor.full_name not in _SPECIAL
+
+
 @lru_cache(maxsize=4096)
-def _members_of(descriptor: Any) -> dict[str, _Member]:
+def members_of(descriptor: Any) -> dict[str, _Member]:
     members = {}
     for field in descriptor.fields:
         is_scalar = field.message_type is None and not is_repeated(field)
@@ -129,7 +133,8 @@ def _scalar_converter(field: Any) -> Callable[[Any], Any]:
         case Field.CPPTYPE_INT64 | Field.CPPTYPE_UINT64:
             return str
         case Field.CPPTYPE_FLOAT | Field.CPPTYPE_DOUBLE:
-            return partial(shown_float, is_single=field.cpp_type == Field.CPPTYPE_FLOAT)
+            is_single = field.cpp_type == Field.CPPTYPE_FLOAT
+            return lambda value: shown_float(value, is_single=is_single)
     return bool if field.cpp_type == Field.CPPTYPE_BOOL else int
 
 
@@ -162,7 +167,7 @@ class JsonConverter:
         :raises DecodeError: when the payload is not a valid message of that type.
         """
         depth = self._depth
-        if len(payload) <= _UNCOUNTED_BYTES_MAX:
+        if len(payload) <= UNCOUNTED_BYTES_MAX:
             try:
                 return self._parsed(message, payload, path)
             except DecodeError, UnicodeDecodeError:
@@ -177,37 +182,10 @@ class JsonConverter:
         self._values = values + (self._values - values) // 100 + len(payload) // 1000
         return self._parsed(message, payload, path)
 
-    def pick(self, message_class: Any, payload: bytes, wanted: Wanted) -> Any:
-        """Decode only the wanted fields of a payload, or return ``UNREAD`` if it needs the checks and repairs of :meth:`record`."""
-        if len(payload) > _UNCOUNTED_BYTES_MAX:
-            return UNREAD
+    def part(self, message: Any, field: Any | None) -> Any:
+        """Convert one field of a parsed message, or all of it."""
         self._has_unknown_fields = True  # Finding out would take longer than checking the few messages that are converted.
-        try:
-            return self._picked(message_class.FromString(payload), wanted)
-        except DecodeError, EncodeError, UnicodeDecodeError, FormatError, RecursionError:
-            return UNREAD
-
-    def _picked(self, message: Any, wanted: Wanted) -> Any:
-        descriptor = message.DESCRIPTOR
-        if descriptor.full_name in _SPECIAL:
-            return self._message(message, "$")
-        members = _members_of(descriptor)
-        data = {}
-        for name, inner in wanted.items():
-            if name not in members:
-                if name == _UNKNOWN or name.startswith("["):
-                    return self._message(message, "$")
-                continue
-            field, has_presence, convert = members[name]
-            if has_presence and not message.HasField(name):
-                continue
-            if convert is not None:
-                data[name] = convert(getattr(message, name))
-            elif inner and has_presence:
-                data[name] = self._picked(getattr(message, name), inner)
-            else:
-                data[name] = self._field(message, field, "$")
-        return data
+        return self._message(message, "$") if field is None else self._field(message, field, "$")
 
     def _repair_utf8(self, descriptor: Any, payload: memoryview, path: str) -> bytes:
         """Repair invalid UTF-8 in string fields. The protobuf library would otherwise reject the whole payload. This pass also counts the
@@ -274,7 +252,7 @@ class JsonConverter:
 
     def _members(self, message: Any, path: str) -> dict[str, Any]:
         data = {}
-        for name, (field, has_presence, convert) in _members_of(message.DESCRIPTOR).items():
+        for name, (field, has_presence, convert) in members_of(message.DESCRIPTOR).items():
             if not has_presence or message.HasField(name):
                 data[name] = self._field(message, field, f"{path}.{name}") if convert is None else convert(getattr(message, name))
         if message.DESCRIPTOR.extension_ranges:

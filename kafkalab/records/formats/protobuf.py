@@ -22,11 +22,12 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import encode_varint, read_varint
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.formats.base import FormatError
-from kafkalab.records.formats.picking import UNREAD, PayloadPicker, Wanted
+from kafkalab.records.formats.picking import PayloadPicker, Wanted, pick_in_groups, pick_nothing
 from kafkalab.records.formats.plain import parse_json
 from kafkalab.records.formats.proto_compiler import IMPORT_DEPTH_MAX, compile_schema, messages_in, missing_type, too_many_imports
 from kafkalab.records.formats.proto_json import DEPTH_MAX, Filler, JsonConverter, too_large
 from kafkalab.records.formats.proto_labels import is_repeated, is_required
+from kafkalab.records.formats.proto_picking import proto_picker
 from kafkalab.records.formats.schema import Reading, Schema, brief, file_bytes, file_text, invalid_schema, no_example
 
 NEIGHBOURS_MAX: Final = 500
@@ -109,34 +110,31 @@ class ProtobufSchema(Schema):
             empty = self._new(message)
             data = shower.record(empty, payload)
         except DecodeError, EncodeError, UnicodeDecodeError, ApiError, LookupError:
-            raise self._mismatch(message) from None
+            raise FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0])) from None
         except RecursionError:
             raise too_large() from None
         return Reading(data, write_json(data), empty.DESCRIPTOR.full_name, shower.problem, shower.is_lossy)
 
     def picker(self, wanted: Wanted, message: str, *, is_framed: bool) -> PayloadPicker:
-        class_of = cache(lambda name: type(self._new(name)))
-        first = self._indexed_message(b"\0", message)[0] if (0,) in self._names else ""
+        picker_for = cache(lambda name: proto_picker(type(self._new(name)), wanted, self._type))
+        if not is_framed:
+            return picker_for(message)
 
-        def pick_bare(payload: bytes) -> Any:
-            return JsonConverter(self._type).pick(class_of(message), payload, wanted)
-
-        def pick_framed(payload: bytes) -> Any:
+        def pick_group(payloads: list[bytes], start: bytes) -> list[Any]:
             try:
-                name, payload = (first, payload[1:]) if first and payload[0] == 0 else self._indexed_message(payload, message)
+                name, rest = self._indexed_message(start, message)
             except DecodeError, ApiError, LookupError:
-                return UNREAD
-            return JsonConverter(self._type).pick(class_of(name), payload, wanted)
+                return pick_nothing(payloads)
+            size = len(start) - len(rest)
+            return picker_for(name)([payload[size:] for payload in payloads])
 
-        return pick_framed if is_framed else pick_bare
+        # The first byte is twice the number of indexes, and an index below 64 takes one byte.
+        return lambda payloads: pick_in_groups(payloads, [payload and payload[: 1 + payload[0] // 2] for payload in payloads], pick_group)
 
     def _indexed_message(self, payload: bytes, chosen: str) -> tuple[str, bytes]:
         """Return the name of the message that a payload's indexes identify, and the rest of the payload."""
         indexes, rest = _split_indexes(payload)
         return chosen if self._indexes.get(chosen) == indexes else self._names[indexes], rest
-
-    def _mismatch(self, message: str) -> FormatError:
-        return FormatError(translatable("The data does not match the schema {name}.").format(name=message or self.messages[0]))
 
     def may_define(self, symbol: str) -> bool:
         return any(symbol.encode() in file.SerializeToString() for file in self._pool.files)

@@ -47,6 +47,7 @@ class Literal:
         self._text, self._is_quoted, self._holds = node.text, node.is_quoted, holds
         self._is_equality = node.operator == "="
         self.number = read_number(node.text)
+        self._nearest = None if self.number is None else float(Decimal(self.number))
         self._limits: list[tuple[Measure, int | Decimal]] = []
         """The possible interpretations of the filter's literal, such as a number or a time. A comparison uses the first interpretation that
         also applies to the record's field.
@@ -66,6 +67,9 @@ class Literal:
     def fits(self, data: Any) -> bool:
         if data is None:
             return False
+        # Rounding keeps the order, so a float's exact digits matter only if it is the one nearest to the literal.
+        if type(data) is float and self._nearest is not None and (data < self._nearest or data > self._nearest):
+            return self._holds(data, self._nearest)
         if self._is_equality and isinstance(data, str) and data == self._text:
             return True
         for measure, limit in self._limits:

@@ -76,7 +76,7 @@ class Fields:
     def reader(self, field: str) -> Getter:
         """Like :meth:`getter`, but a missing field is ``MISSING``. So is any null that needs JMESPath, which does not tell them apart."""
         root, steps, rest = split_field(field)
-        get_root = self.root_getter(root, steps) if root else None
+        get_root = self._root_getter(root, steps) if root else None
         if get_root is None or rest:
             return self._jmespath(field, {root: get_root} if get_root else {name: self._roots[name] for name in FIELDS if name in field})
         if root == "headers" and steps:
@@ -84,7 +84,13 @@ class Fields:
             return lambda record: _in_headers(get_root(record), steps, is_unquoted=is_unquoted)
         return (lambda record: follow(get_root(record), steps)) if steps else get_root
 
-    def root_getter(self, root: str, steps: tuple[Step, ...]) -> Getter:
+    def member(self, field: str) -> tuple[SideReader, tuple[Step, ...]] | None:
+        """Return the side and the steps of a field that can be read from many records at a time. Call :meth:`reader` first."""
+        root, steps, rest = split_field(field)
+        side = self.sides.get(root)
+        return (side, steps) if side is not None and leading_names(steps) and not rest and side.picker is not None else None
+
+    def _root_getter(self, root: str, steps: tuple[Step, ...]) -> Getter:
         """Return a function that reads as much of a root as these steps need."""
         names = leading_names(steps)
         if root in self.sides and names:

@@ -26,9 +26,8 @@ from kafkalab.records.search import screens, sieves
 from kafkalab.records.search.comparing import Literal, Order, is_ordered, is_same, plain_text
 from kafkalab.records.search.fields import MEMBERS_ONLY, NUMBERS, TRANSACTION_WORDS, Fields, texts_of
 from kafkalab.records.search.screens import Screen
-from kafkalab.records.search.sides import SideReader
 from kafkalab.records.search.sieves import Sieve
-from kafkalab.records.search.steps import MISSING, Step, leading_names, split_field
+from kafkalab.records.search.steps import MISSING
 from kafkalab.records.search.syntax import Comparison, FilterError, Junction, comparisons, parse
 from kafkalab.records.times import TimeError, parse_time
 
@@ -117,7 +116,7 @@ def _of_two_fields(node: Comparison, fields: Fields) -> Filter | None:
             raise
         return None
     fits = _equality(node) if node.operator == "=" else _order(node)
-    left, right = _member(node.field, fields), _member(node.other, fields)
+    left, right = fields.member(node.field), fields.member(node.other)
     screen = screens.of_members(left, right, fits) if left and right else None
     return Filter(lambda record: fits(read_left(record), read_right(record)), screen=screen)
 
@@ -142,13 +141,6 @@ def _order(node: Comparison) -> Order:
         # Text cannot be compared with a number, so in ``value.name < size``, the right side is a word.
         return lambda left, right: is_ordered(left, holds, right if plain_text(left) is None else node.text)
     return lambda left, right: is_ordered(left, holds, right)
-
-
-def _member(field: str, fields: Fields) -> tuple[SideReader, tuple[Step, ...]] | None:
-    """Return the reader and the steps of a field that a screen can read from many records at a time."""
-    root, steps, rest = split_field(field)
-    side = fields.sides.get(root)
-    return (side, steps) if side is not None and leading_names(steps) and not rest and side.picker is not None else None
 
 
 def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
@@ -181,7 +173,7 @@ def _junction(kind: str, parts: list[Filter]) -> Filter:
 def _on_contents(field: str, fits: Callable[[bytes | None], bool], fields: Fields, *, is_hex: bool = False) -> Filter:
     contents = fields.contents(field, with_compressed=is_hex)
     screen = screens.of_contents(field, fits)
-    if member := _member(field, fields):
+    if member := fields.member(field):
         screen = screens.of_member(*member, lambda data: any(map(fits, texts_of(data))))
     return Filter(lambda record: any(map(fits, contents(record))), screen=screen)
 
@@ -189,7 +181,7 @@ def _on_contents(field: str, fits: Callable[[bytes | None], bool], fields: Field
 def _on_data(field: str, fits: Callable[[Any], bool], fields: Fields) -> Filter:
     get = fields.getter(field)
     screen = None
-    if member := _member(field, fields):
+    if member := fields.member(field):
         screen = screens.of_member(*member, fits)
     elif field == "transaction":
         screen = screens.of_batch(lambda batch: fits(TRANSACTION_WORDS.get(batch.transaction_status)))

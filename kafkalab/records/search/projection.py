@@ -5,10 +5,11 @@ from typing import Any
 
 from kafkalab.common.texts import translatable
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.formats.picking import UNREAD
 from kafkalab.records.record import ListedRecord, TransactionStatus
-from kafkalab.records.search.fields import Fields, Getter
+from kafkalab.records.search.fields import NUMBERS, Fields, Getter
 from kafkalab.records.search.sides import SideReader
-from kafkalab.records.search.steps import MISSING, UNDECODABLE, Absent
+from kafkalab.records.search.steps import MISSING, UNDECODABLE, Absent, follow_all
 from kafkalab.records.search.syntax import FIELDS, FilterError, is_field, mentions
 
 __all__ = ["MISSING", "UNDECODABLE", "Absent", "project"]
@@ -28,9 +29,25 @@ def project(records: Sequence[ListedRecord], paths: Sequence[str], decoder: Deco
     """
     fields = Fields(decoder)
     readers = [_cell_reader(path, fields) for path in paths]
-    # Each record is decoded once for all paths, because the fields remember the latest one.
-    rows = [[read(record) for read in readers] for record in records]
-    return [list(column) for column in zip(*rows, strict=True)] if rows else [[] for _ in paths]
+    picked = {side: side.picked_records(records) for side in fields.sides.values() if side.picker is not None}
+    columns = []
+    for path, read in zip(paths, readers, strict=True):
+        if (member := fields.member(path)) is not None:
+            side, steps = member
+            found = follow_all(picked[side], steps)
+            columns.append([UNREAD if data is UNREAD else cell for data, cell in zip(picked[side], found, strict=True)])
+        elif path in NUMBERS:
+            columns.append(list(map(read, records)))
+        else:
+            columns.append([UNREAD] * len(records))
+    # The other cells are read record by record, so that the full decoder runs only once for all paths.
+    unfinished = [(column, read) for column, read in zip(columns, readers, strict=True) if any(cell is UNREAD for cell in column)]
+    if unfinished:
+        for row, record in enumerate(records):
+            for column, read in unfinished:
+                if column[row] is UNREAD:
+                    column[row] = read(record)
+    return columns
 
 
 def _cell_reader(path: str, fields: Fields) -> Getter:

@@ -14,8 +14,9 @@ from typing import Any, Final
 
 from kafkalab.analysis.schema_ids import HEADER_NAMES
 from kafkalab.records.formats.compressed import MAGICS
-from kafkalab.records.formats.frames import FRAME_STARTS, may_be_framed
+from kafkalab.records.formats.frames import FRAME_STARTS, frame_of
 from kafkalab.records.formats.picking import UNREAD
+from kafkalab.records.formats.schema import FRAME_BYTES, schema_id_of
 from kafkalab.records.search.columns import Batch, Columns
 from kafkalab.records.search.comparing import Order
 from kafkalab.records.search.sides import SideReader
@@ -212,7 +213,11 @@ def _find_encoded(columns: Columns, side: str) -> int:
         return ALL
     if 1 not in columns.first_bytes(side).translate(_SUSPECT_BYTES):
         return 0
-    return _mask([content is not None and (may_be_framed(content) or content.startswith(MAGICS)) for content in columns.contents(side)])
+    contents = columns.contents(side)
+    # Usually, all records start with one of a few schema ids.
+    if all(start and schema_id_of(start) for start in {content and content[:FRAME_BYTES] for content in contents}):
+        return ALL
+    return _mask([content is not None and (frame_of(content) is not None or content.startswith(MAGICS)) for content in contents])
 
 
 def negated(screen: Screen | None) -> Screen | None:

@@ -1,17 +1,18 @@
 """Decodes the keys or the values of records for a filter or a projection: as little as it needs, and only once."""
 
+from collections.abc import Sequence
 from functools import cached_property
 from typing import Any, Final
 
-from kafkalab.analysis.schema_ids import HEADER_NAMES, SchemaHeader, schema_header
+from kafkalab.analysis.schema_ids import HEADER_NAMES, schema_header
 from kafkalab.engine.telemetry.frameworks import STREAMS
 from kafkalab.records.decoding import Decoder, Side
 from kafkalab.records.exact_json import read_json
 from kafkalab.records.formats import Decoded, FormatKind
 from kafkalab.records.formats.frames import has_schema_id
-from kafkalab.records.formats.picking import UNREAD, Picker
+from kafkalab.records.formats.picking import UNREAD, Picker, pick_in_groups
 from kafkalab.records.formats.schema import schema_id_of
-from kafkalab.records.record import ListedRecord, TransactionStatus
+from kafkalab.records.record import Headers, ListedRecord, TransactionStatus
 from kafkalab.records.search.columns import Columns
 from kafkalab.records.search.steps import opened
 
@@ -66,15 +67,16 @@ class SideReader:
     def picked_columns(self, columns: Columns) -> list[Any]:
         """Like :meth:`partial`, but with ``UNREAD`` for each record that needs the full decoder."""
         if self._picked_columns[0] is not columns:
-            pick = self.picker
-            assert pick is not None
-            contents = columns.contents(self.side)
-            headers: list[SchemaHeader | None] = [None] * len(contents)
-            if HEADER_NAMES[self.side].encode() in columns.located.payload:
-                headers = [schema_header(found, self.side) for found in columns.headers()]
-            picked = [None if content is None else pick(content, header) for content, header in zip(contents, headers, strict=True)]
-            self._picked_columns = columns, picked
+            has_headers = HEADER_NAMES[self.side].encode() in columns.located.payload
+            self._picked_columns = columns, self._pick_all(columns.contents(self.side), columns.headers() if has_headers else ())
         return self._picked_columns[1]
+
+    def picked_records(self, records: Sequence[ListedRecord]) -> list[Any]:
+        """Like :meth:`picked_columns`, for records that have been parsed."""
+        contents = [record.key for record in records] if self._is_key else [record.value for record in records]
+        headers = [record.headers for record in records]
+        picked = self._pick_all(contents, headers if any(headers) else ())
+        return [data if record.transaction_status < _NOT_DATA else UNREAD for record, data in zip(records, picked, strict=True)]
 
     def is_compressed(self, record: ListedRecord) -> bool:
         return self._decoder.is_compressed(self.side, self.content(record) or b"")
@@ -124,9 +126,17 @@ class SideReader:
         content = record.key if self._is_key else record.value
         if content is None or self.picker is None or record.transaction_status >= _NOT_DATA:
             return UNREAD
-        picked = self.picker(content, schema_header(record.headers, self.side) if record.headers else None)
+        (picked,) = self.picker([content], schema_header(record.headers, self.side))
         self._picked = record, picked
         return picked
+
+    def _pick_all(self, contents: list[bytes | None], headers: Sequence[Headers]) -> list[Any]:
+        """``headers`` has those of each record, or is empty if none of them names a schema."""
+        pick = self.picker
+        assert pick is not None
+        filled = [content or b"" for content in contents]
+        picked = pick_in_groups(filled, [schema_header(found, self.side) for found in headers], pick) if headers else pick(filled, None)
+        return [None if content is None else data for content, data in zip(contents, picked, strict=True)]
 
     def _has_schema(self, record: ListedRecord, content: bytes) -> bool:
         return self.may_be_framed and bool(schema_id_of(content) or (record.headers and schema_header(record.headers, self.side)))

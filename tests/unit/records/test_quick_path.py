@@ -150,7 +150,7 @@ def test_data_with_a_schema(registry, tmp_path, language, schema, texts):
 
     # Agreement proves nothing if the quick path always gives up.
     for quick, _ in loaded.values():
-        assert quick.picker("value", frozenset({("a",)}))(prefix + writer.encode('{"a": 1}'), None) is not UNREAD
+        assert quick.picker("value", frozenset({("a",)}))([prefix + writer.encode('{"a": 1}')], None) != [UNREAD]
 
     @settings(SETTINGS, max_examples=40)
     @given(texts, DAMAGE, PATHS)

@@ -70,7 +70,11 @@ def test_searches_traces_and_columns_see_inside(packed):
 
 
 def test_an_export_keeps_the_stored_bytes(packed):
-    for content, shown in ((order(b"kim", b"3"), json.loads(order(b"kim", b"3"))), (b"NaN words", "NaN words")):
+    for content, shown in (
+        (order(b"kim", b"3"), json.loads(order(b"kim", b"3"))),
+        (b"NaN words", "NaN words"),
+        (rb'["\ud800"]', r'["\ud800"]'),
+    ):
         row = row_of(ListedRecord("t", 0, 0, 0, None, stored := packed(content)), {"value": AUTOMATIC})
         assert base64.b64decode(row["value"]) == stored
         assert row["value_decoded"] == shown
