@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from kafkalab.client.client import KafkaClient
 from kafkalab.client.offsets import LATEST, list_offsets
-from kafkalab.common.texts import one_line, translatable
+from kafkalab.common.texts import joined, one_line, translatable
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.decoding import Decoder, Side, data_of
 from kafkalab.records.exact_json import json_beginning
@@ -15,6 +15,7 @@ from kafkalab.records.formats import Decoded, RegistryAddress, automatic
 from kafkalab.records.reading.committed import CommittedLogs
 from kafkalab.records.reading.filter_check import FilterCheck, why_untested
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
+from kafkalab.records.reading.query import UNTESTED
 from kafkalab.records.reading.scan import Scan
 from kafkalab.records.record import Headers, ListedRecord, TransactionStatus
 from kafkalab.records.search.fields import TRANSACTION_WORDS
@@ -109,8 +110,8 @@ class MatchReader:
         self.stable: dict[int, range] = {}
         """The offsets before each partition's last stable offset, as of the latest call of :meth:`new_matches`."""
         self.has_open_transaction = False
-        self.undecodable = ""
-        """Describes the first record that the filter could not test."""
+        self._first_untested = ""
+        self._untested = 0
         self._client = client
         self._where = where
         self._is_strict = is_strict
@@ -129,6 +130,11 @@ class MatchReader:
         self._unreadable: dict[int, str] = {}
         """Why :meth:`new_matches` has passed over a batch, for each such partition."""
         self._topic_id: object = None
+
+    @property
+    def undecodable(self) -> str:
+        """Describes the first record that the filter could not test, and says how many there are."""
+        return joined((self._first_untested, UNTESTED.format(count=self._untested)), " ") if self._untested > 1 else self._first_untested
 
     def first_matches(self, count: int, *, from_end: bool = False) -> Matches:
         """Return at most ``count`` matches, oldest first. Unlike a consumer, read past open transactions.
@@ -233,8 +239,9 @@ class MatchReader:
             elif not record.is_data or record.transaction_status is TransactionStatus.ABORTED:
                 continue
             elif self._filter and (reason := self._filter.problem(record)):
-                self.undecodable = self.undecodable or why_untested(record, reason)
-                if self._filter.matches(record):
+                self._first_untested = self._first_untested or why_untested(record, reason)
+                self._untested += 1
+                if self._filter.plain.test(record):
                     yield record
             else:
                 yield record

@@ -19,4 +19,11 @@
       <translation>이 위치의 “{syntax}” 구문은 Windows용으로 변환할 수 없습니다. 텍스트라면 따옴표로 감싸고, 아니면 명령을 스크립트로 옮기세요.</translation>
     </message>
   </context>
+  <context>
+    <name>kafkalab/common/switches.py</name>
+    <message>
+      <source>Use true, yes, on or 1, or false, no, off or 0.</source>
+      <translation>true, yes, on, 1 또는 false, no, off, 0을 사용하세요.</translation>
+    </message>
+  </context>
 </TS>

@@ -494,13 +494,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/engine/common/switches.py</name>
-    <message>
-      <source>Use true, yes, on or 1, or false, no, off or 0.</source>
-      <translation>true, yes, on, 1 또는 false, no, off, 0을 사용하세요.</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/engine/common/topic_names.py</name>
     <message>
       <source>Topic name is invalid: it has {length} characters, but the Windows path length limit allows only {limit} in this data directory. Enable long paths in Windows, or choose a directory with a shorter path</source>

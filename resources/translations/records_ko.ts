@@ -1379,6 +1379,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/records/reading/query.py</name>
+    <message>
+      <source>Records that the filter could not test, because they cannot be decoded: {count:,}.</source>
+      <translation>디코딩할 수 없어 필터가 검사하지 못한 레코드: {count:,}개.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/records/search/comparing.py</name>
     <message>
       <source>“{text}” is neither a number nor a time. Use a value such as 1000.5, -2h or 2026-03-01T13:50, or add quotes to compare strings.</source>

@@ -15,16 +15,23 @@ _NEGATIVE_ZERO: Final = re.compile(rb"-0[,}\]\s]")
 def json_picker(wanted: Wanted) -> PayloadPicker:
     decode = msgspec.json.Decoder(_object_type(wanted), float_hook=Number).decode
 
-    def pick(content: bytes) -> Any:
-        if content[:1] != b"{" or _NEGATIVE_ZERO.search(content):
-            return UNREAD
+    def pick_together(contents: list[bytes]) -> list[Any] | None:
+        joined = b"\n".join(contents)
+        if min(contents)[:1] != b"{" or _NEGATIVE_ZERO.search(joined):
+            return None
         try:
-            # It does not check the UTF-8 of the members that it skips.
-            return decode(content if content.isascii() else content.decode())
+            if not joined.isascii():
+                joined.decode()  # msgspec does not check the UTF-8 of the members that it skips.
+            return list(map(decode, contents))
         except msgspec.DecodeError, ValueError, ArithmeticError, RecursionError:
-            return UNREAD
+            return None
 
-    return lambda contents: list(map(pick, contents))
+    def pick(contents: list[bytes]) -> list[Any]:
+        if contents and (picked := pick_together(contents)):
+            return picked
+        return [(pick_together([content]) or [UNREAD])[0] for content in contents]
+
+    return pick
 
 
 def _object_type(wanted: Wanted) -> Any:

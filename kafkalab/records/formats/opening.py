@@ -14,7 +14,7 @@ from kafkalab.records.formats.base import Decoded, Format, FormatChoice, FormatE
 from kafkalab.records.formats.compressed import MAGICS, unpack
 from kafkalab.records.formats.frames import CONTAINER_MAGIC, Frame, Framing, frame_of, framed, named_message
 from kafkalab.records.formats.languages import language_of
-from kafkalab.records.formats.picking import MISMATCH, UNREAD, PayloadPicker, Picker, Wanted, pick_in_groups, pick_nothing
+from kafkalab.records.formats.picking import MISMATCH, UNREAD, PayloadPicker, Picker, Wanted, pick_by_start, pick_in_groups, pick_nothing
 from kafkalab.records.formats.plain import PLAIN_FORMATS, TEXT
 from kafkalab.records.formats.recognising import CONTAINER, SCHEMALESS_FORMATS, needs_schema_file, recognise
 from kafkalab.records.formats.recorded import schemas_in
@@ -85,7 +85,7 @@ class SchemaFormat(Format):
         def pick_group(contents: list[bytes], prefix: bytes) -> list[Any]:
             return _try_picker(partial(picker_for, prefix), [content[FRAME_BYTES:] for content in contents])
 
-        return lambda contents: pick_in_groups(contents, [content[:FRAME_BYTES] for content in contents], pick_group)
+        return lambda contents: pick_by_start(contents, FRAME_BYTES, pick_group)
 
     def _decode_without_indexes(self, schema: Schema, payload: bytes, found: Frame) -> Decoded | None:
         """Decode a Protobuf record that has no message indexes, as written by the KafkaJS schema registry client. Return None unless the
@@ -114,8 +114,14 @@ def _try_picker(load: Callable[[], PayloadPicker], payloads: list[bytes]) -> lis
 
 def _pick_unless_named(pick: PayloadPicker, messages: tuple[str, ...], payloads: list[bytes]) -> list[Any]:
     """Leave out the payloads that start with a message's name, as Apicurio writes them, and not with its indexes."""
-    is_named = [payload[:1] != b"\0" and bool(named_message(Framing.CONFLUENT, payload, messages)[0]) for payload in payloads]
-    return pick_in_groups(payloads, is_named, lambda group, named: pick_nothing(group) if named else pick(group))
+
+    def pick_group(group: list[bytes], start: bytes) -> list[Any]:
+        if start == b"\0":
+            return pick(group)
+        is_named = [bool(named_message(Framing.CONFLUENT, payload, messages)[0]) for payload in group]
+        return pick_in_groups(group, is_named, lambda part, named: pick_nothing(part) if named else pick(part))
+
+    return pick_by_start(payloads, 1, pick_group)
 
 
 def _has_indexes(schema: Schema, header: SchemaHeader) -> bool:
@@ -277,8 +283,9 @@ class AutoFormat(Format):
         pick_json = TEXT.picker(wanted)
 
         def pick(contents: list[bytes], header: SchemaHeader | None) -> list[Any]:
-            has_schema = [header is not None or content[:1] == b"\0" for content in contents]
-            return pick_in_groups(contents, has_schema, lambda group, is_framed: (pick_framed if is_framed else pick_json)(group, header))
+            if header is not None:
+                return pick_framed(contents, header)
+            return pick_by_start(contents, 1, lambda group, start: (pick_framed if start == b"\0" else pick_json)(group, None))
 
         return pick
 
@@ -345,9 +352,11 @@ def picker_of(chosen: Format, wanted: Wanted) -> Picker | None:
         return pick([inner], header)[0] if len(inner) <= PICKED_GROWTH_MAX * len(content) else UNREAD
 
     def pick_any(contents: list[bytes], header: SchemaHeader | None) -> list[Any]:
-        def pick_group(group: list[bytes], is_packed: bool) -> list[Any]:
-            return [pick_packed(content, header) for content in group] if is_packed else pick(group, header)
+        def pick_group(group: list[bytes], start: bytes) -> list[Any]:
+            if not any(magic[:1] == start for magic in MAGICS):
+                return pick(group, header)
+            return [pick_packed(content, header) if content.startswith(MAGICS) else pick([content], header)[0] for content in group]
 
-        return pick_in_groups(contents, [content.startswith(MAGICS) for content in contents], pick_group)
+        return pick_by_start(contents, 1, pick_group)
 
     return pick_any

@@ -42,6 +42,14 @@ def pick_nothing(contents: list[bytes]) -> list[Any]:
     return [UNREAD] * len(contents)
 
 
+def pick_by_start(contents: list[bytes], size: int, pick: Callable[[list[bytes], bytes], list[Any]]) -> list[Any]:
+    """Call ``pick`` once for all the contents that start with the same ``size`` bytes."""
+    # Usually all of them do, and comparing them is faster than slicing each.
+    if contents and (start := min(contents)[:size]) == max(contents)[:size]:
+        return pick(contents, start)
+    return pick_in_groups(contents, [content[:size] for content in contents], pick)
+
+
 def pick_in_groups[Item, Key: Hashable](items: list[Item], keys: list[Key], pick: Callable[[list[Item], Key], list[Any]]) -> list[Any]:
     """Call ``pick`` once for all the items that have the same key, and return its results in the items' order."""
     if not keys:

@@ -29,7 +29,7 @@ class LatestListing(Listing):
 
     def __init__(self, query: RecordQuery, on_status: Callable[[Status], None]) -> None:
         super().__init__(query, on_status)
-        self._values = LatestValues(self._rows, self._tail_rows, self.filter)
+        self._values = LatestValues(self._rows, self._tail_rows, self._counting)
         self._starts: dict[int, int] = {}
         self._high_watermarks: dict[int, int] = {}
         self._undecided = 0

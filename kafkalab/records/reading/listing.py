@@ -20,8 +20,8 @@ from kafkalab.records.reading.scan import Scan
 from kafkalab.records.reading.spool import Spool
 from kafkalab.records.reading.summarizer import Listed, Rest, Summarizer
 from kafkalab.records.record import ListedRecord
-from kafkalab.records.search.filters import compile_filter
-from kafkalab.records.search.syntax import FilterError
+from kafkalab.records.search.syntax import FilterError, parse
+from kafkalab.records.search.undecodable import CautiousFilter
 
 _log = logging.getLogger(__name__)
 
@@ -48,7 +48,10 @@ class Listing:
 
     def __init__(self, query: RecordQuery, on_status: Callable[[Status], None]) -> None:
         self.decoder = Decoder(query.topic, query.key_format, query.value_format)
-        self.filter = compile_filter(query.filter, self.decoder, int(time.time() * 1000))
+        self._cautious = CautiousFilter(parse(query.filter), self.decoder, int(time.time() * 1000)) if query.filter.strip() else None
+        self.filter = self._cautious.plain if self._cautious else None
+        self._counting = self._cautious.counting if self._cautious else None
+        """The filter for the scans that fill the list. The summaries read some records again, which must not count twice."""
         self._query, self._on_status = query, on_status
         self._rows, self._tail_rows = Spool(), Spool()
         self._summarizer = Summarizer(query, self.decoder, self._rows, self._tail_rows)
@@ -158,7 +161,7 @@ class Listing:
         ranges = logs.ranges(self._query.partition)
         self._ends = {partition: None if offsets is None else offsets.stop for partition, offsets in ranges.items()}
         self._unlisted = {partition: NO_LEADER for partition, offsets in ranges.items() if offsets is None}
-        return Scan(logs, covered(self._query, logs, ranges), self.filter, backwards=self._is_backwards)
+        return Scan(logs, covered(self._query, logs, ranges), self._counting, backwards=self._is_backwards)
 
     def _listed(self, logs: Logs, scan: Scan) -> Listed:
         if self._rest is None and not self._is_busy():
@@ -213,7 +216,7 @@ class Listing:
                 end = self._ends.get(partition, offsets.start)
                 news[partition] = range(offsets.stop if end is None else end, offsets.stop)
                 self._ends[partition] = offsets.stop
-        scan = Scan(logs, news, self.filter, backwards=True)
+        scan = Scan(logs, news, self._counting, backwards=True)
         found: list[ListedRecord] = []
         size_bytes, deadline = 0, 0.0
         for record in scan:
@@ -267,6 +270,7 @@ class Listing:
             passed=(scan.passed if scan else 0) + self._tail_passed,
             total=(scan.total if scan else 0) + self._tail_passed + self._left_out,
             left_out=self._left_out,
+            undecodable=self._cautious.undecodable if self._cautious else 0,
             compacted=sum(part.compacted for part in parts),
             deleted=sum(part.deleted for part in parts),
             end_offsets=sum(filter(None, list(self._ends.values()))),

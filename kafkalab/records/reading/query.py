@@ -3,13 +3,16 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum, auto
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalab.client.security import PLAINTEXT, ClientSecurity
+from kafkalab.common.texts import translatable
 from kafkalab.engine.record.batch import BatchHeader
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import TransactionStatus
 from kafkalab.records.table.results import Sort, Summary
+
+UNTESTED: Final = translatable("Records that the filter could not test, because they cannot be decoded: {count:,}.")
 
 
 class Start(Enum):
@@ -115,6 +118,8 @@ class Status:
     left_out: int = 0
     compacted: int = 0
     deleted: int = 0
+    undecodable: int = 0
+    """The number of records that the filter could not test."""
     end_offsets: int = 0
     """The sum of the partitions' most recently fetched high watermarks."""
     size_bytes: int = 0

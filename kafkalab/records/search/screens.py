@@ -132,6 +132,8 @@ def of_member(side: SideReader, steps: Sequence[Step], fits: Callable[[Any], boo
         picked = side.picked_columns(columns)
         found = follow_all(picked, steps)
         # Test each string only once. A field such as a status or a currency has few values in thousands of records.
+        if found and type(found[0]) is str and found.count(found[0]) == len(found):
+            return HOLDS if fits(found[0]) else FAILS
         by_text = {text: fits(text) for text in {member for member in found if type(member) is str}}
         flags = [by_text[member] if type(member) is str else fits(None if member is MISSING else member) for member in found]
         return _without_unknown(_verdict_from_flags(flags), _mask(map(operator.is_, picked, repeat(UNREAD))))

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import cached_property
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from kafkalab.analysis.schema_ids import HEADER_NAMES, schema_header
 from kafkalab.engine.telemetry.frameworks import STREAMS
@@ -134,6 +134,8 @@ class SideReader:
         """``headers`` has those of each record, or is empty if none of them names a schema."""
         pick = self.picker
         assert pick is not None
+        if not headers and all(contents):
+            return pick(cast("list[bytes]", contents), None)
         filled = [content or b"" for content in contents]
         picked = pick_in_groups(filled, [schema_header(found, self.side) for found in headers], pick) if headers else pick(filled, None)
         return [None if content is None else data for content, data in zip(contents, picked, strict=True)]

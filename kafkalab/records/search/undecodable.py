@@ -28,14 +28,15 @@ class CautiousFilter:
         self._now_ms = now_ms
         needs_schema = [side for side in self._fields.sides.values() if any(_needs_schema(part, side) for part in comparisons(node))]
         self._sides = [side for side in self._fields.sides.values() if any(part.reads(side.side) for part in comparisons(node))]
-        self._plain = quick = compile_for(self._fields, node, now_ms, as_screen=bool(needs_schema))
+        self.plain = quick = compile_for(self._fields, node, now_ms, as_screen=bool(needs_schema))
+        """Selects the matches. The fields of undecodable data are null."""
         self._verdict = self._compile(node)
         if needs_schema and quick.screen is not None:
             quick = quick._replace(screen=screens.unless_undecodable(quick.screen, needs_schema))
         self.filter: Filter = quick._replace(test=self._may_match)
         """Selects the matches, and the records for which :meth:`problem` gives a reason."""
         self.counting: Filter = quick._replace(test=self._count_and_match)
-        """Selects what :meth:`matches` does, and keeps :attr:`undecodable` up to date."""
+        """Selects the same as :attr:`plain`, and keeps :attr:`undecodable` up to date."""
         self.undecodable = 0
         """How many of the records that :attr:`counting` has been given have a :meth:`problem`. Aborted records are left out."""
 
@@ -46,17 +47,13 @@ class CautiousFilter:
                 return reason if self._verdict(record) is None else ""
         return ""
 
-    def matches(self, record: ListedRecord) -> bool:
-        """Test a record as the Records tab does, where the fields of undecodable data are null."""
-        return self._plain.test(record)
-
     def _may_match(self, record: ListedRecord) -> bool:
-        return self._plain.test(record) or bool(self.problem(record))
+        return self.plain.test(record) or bool(self.problem(record))
 
     def _count_and_match(self, record: ListedRecord) -> bool:
         if record.transaction_status is not TransactionStatus.ABORTED and self.problem(record):
             self.undecodable += 1
-        return self._plain.test(record)
+        return self.plain.test(record)
 
     def _compile(self, node: Comparison | Junction) -> _Verdict:
         if isinstance(node, Junction):

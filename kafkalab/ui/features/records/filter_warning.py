@@ -4,6 +4,7 @@ from typing import Final
 
 from PySide6.QtCore import QObject, Signal
 
+from kafkalab.records.reading.query import UNTESTED
 from kafkalab.ui.bridge.record_reader import RemoteListing
 from kafkalab.ui.features.records.model import RecordsModel
 from kafkalab.ui.language import tr_message
@@ -26,7 +27,9 @@ class FilterWarning(QObject):
 
     @property
     def text(self) -> str:
-        return self._text if self._asked is self._records.listing else ""
+        mistake = self._text if self._asked is self._records.listing else ""
+        count = self._records.status.undecodable
+        return f"{tr_message(UNTESTED.format(count=count))} {mistake}".rstrip() if count else mistake
 
     def _ask(self) -> None:
         listing, status = self._records.listing, self._records.status

@@ -182,3 +182,9 @@ def test_ctl_prints_requested_warnings_after_the_records(lab, topic_with, snapsh
 def test_ctl_searches_for_the_name_of_a_switch(lab, topic_with, word):
     result = ctl(lab, "find-records", topic_with("other", word), word, "--json")
     assert [record["value"] for record in json.loads(result.stdout)] == [word]
+
+
+def test_the_warning_counts_the_records_that_cannot_be_decoded(lab, topic_with):
+    topic = topic_with(UNKNOWN_SCHEMA, json.dumps(PARCEL).encode(), b"\x1f\x8b\x08 corrupt \xff", UNKNOWN_SCHEMA)
+    with pytest.warns(FilterWarning, match=r"offset 0, .*cannot be decoded: 3\."):
+        assert offsets(lab.find_records(topic, "value.weight > 1")) == [1]

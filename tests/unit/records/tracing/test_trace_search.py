@@ -1,5 +1,6 @@
 """Tests for traces on a running cluster."""
 
+import gzip
 import json
 import subprocess
 import sys
@@ -15,6 +16,7 @@ from confluent_kafka import Producer
 from kafkalab import HostError, Lab, Trace
 from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
+from kafkalab.analysis.trace.wording import trace_lines, undecodable_sentence
 from kafkalab.client.client import KafkaClient
 from kafkalab.cluster.attached.host import AttachedCluster
 from kafkalab.cluster.interface import QUERIES
@@ -238,10 +240,20 @@ def test_a_byte_budget_is_spent_on_the_newest_records() -> None:
     assert trace.searched < trace.total
 
 
+def test_a_trace_says_how_many_records_it_could_not_decode(lab: Lab) -> None:
+    lab.create_topic("zipped", 1)
+    for value in (gzip.compress(b'{"id": "ZIP-1"}'), b"\x1f\x8b\x08 corrupt \xff"):
+        lab.produce("zipped", value)
+    trace = lab.trace("ZIP-1")
+    assert [record.offset for record in trace.records] == [0]
+    assert trace.undecodable == 1
+    assert undecodable_sentence(trace) in trace_lines(trace)
+
+
 def test_a_trace_that_release_1_1_returned_is_accepted_over_http() -> None:
     trace = Trace(TraceSubject("x"), (TracedRecord("orders", 0, 5),))
     sent = json.loads(encode(trace))
-    del sent["older_offsets"], sent["is_over_budget"]
+    del sent["older_offsets"], sent["is_over_budget"], sent["undecodable"]
     for name in ("uncertain_originals", "replaced_originals", "fields"):
         del sent["records"][0][name]
     assert convert_arguments(QUERIES["trace_activity"], {"trace": sent}) == {"trace": trace}
