@@ -1,4 +1,7 @@
-"""Measures record search, loading of the first page, and scrolling in the real UI: ``python -m tests.benchmarks.records [--load]``."""
+"""Measures record search, loading of the first page, and scrolling in the real UI: ``python -m tests.benchmarks.records [--load]``.
+
+With ``--formats``, it measures the CPU time of reading JSON, Avro and Protobuf through each interface instead.
+"""
 
 import argparse
 import os
@@ -8,8 +11,8 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -21,12 +24,15 @@ from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.records.view import RecordsView
 from kafkalab.ui.shell.parts.stage import TOPIC
 from kafkalab.ui.shell.services.records import show_records
+from tests.benchmarks import record_samples
+from tests.benchmarks.record_costs import TIMEOUT_S, Costs, filter_of
 from tests.support.clients.sample_records import produce
 from tests.support.window.live_window import LiveWindow, open_window
 
 TOPICS = {"100B": (1_000_000, 100, "none"), "100B-lz4": (500_000, 100, "lz4"), "1kB": (200_000, 1000, "none")}
 FILTERS = ("order-0001234", "key = order-0001234", r"/order-0+12\d4$/", "value.customer = c001234", "value.amount > 9998")
 UNSIEVED_FILTERS = ("offset = 1234", "timestamp < -2h", "size > 5000", 'not "EUR"', "value.currency != EUR")
+INTERFACES = ("peer", "lab", "ctl", "files", "window")
 FRAMES = 300
 FRAME_S = 1 / 60
 ROWS_PER_FRAME = 6
@@ -118,12 +124,57 @@ def full_load(lab: Lab) -> Iterator[None]:
             producer.kill()
 
 
+def measure_formats(count: int, topics: list[str], interfaces: list[str]) -> None:
+    samples = [sample for sample in record_samples.SAMPLES if sample.topic in topics]
+    with (
+        Lab(brokers=1, controllers=1, port=0, isolation="process", schema_registry=True, control=True) as lab,
+        tempfile.TemporaryDirectory() as folder,
+    ):
+        costs = Costs(lab, count, Path(folder))
+        runs = {"peer": costs.peer, "lab": costs.lab, "ctl": costs.ctl, "files": costs.files}
+        for sample in samples:
+            record_samples.write(lab, sample, count)
+            print(f"{sample.topic}, {count:,} records")
+            for name, run in runs.items():
+                if name in interfaces:
+                    run(sample)
+        if "window" in interfaces:
+            print("The window's filter, with its painting and its reader process")
+            with open_window(lab, Path(folder)) as live:
+                live.wait(lambda: set(topics) <= live.context.cluster.topics.keys())
+                for sample in samples:
+                    search_in_window(live, sample, costs)
+
+
+def search_in_window(live: LiveWindow, sample: record_samples.Sample, costs: Costs) -> None:
+    show_records(live.context, sample.topic)
+    view = live.context.content(TOPIC, "records")
+    live.wait(lambda: is_filled(view) and not view.records.is_busy)
+    view.bar.search.setText(filter_of(sample))
+    with costs.measured(sample.topic):
+        view.bar.changed.emit()
+        live.wait(lambda: not view.records.is_busy, TIMEOUT_S)
+    assert view.records.status.rows > 0, view.records.status
+
+
 def main() -> None:
+    topics = [sample.topic for sample in record_samples.SAMPLES]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--load", action="store_true", help="while a producer writes as fast as it can")
-    load = full_load if parser.parse_args().load else nullcontext
+    parser.add_argument("--formats", action="store_true", help="compare formats and interfaces")
+    parser.add_argument("--size", type=int, default=20_000, help="with --formats: the records in each topic, such as 20000 or 2000000")
+    parser.add_argument("--topics", nargs="+", choices=topics, default=topics, help="with --formats: the kinds of records")
+    parser.add_argument("--interfaces", nargs="+", choices=INTERFACES, default=INTERFACES, help="with --formats: what to measure")
+    options = parser.parse_args()
     os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
     _app = QApplication([])
+    if options.formats:
+        measure_formats(options.size, options.topics, options.interfaces)
+    else:
+        measure_window(full_load if options.load else nullcontext)
+
+
+def measure_window(load: Callable[[Lab], AbstractContextManager[object]]) -> None:
     with Lab(brokers=1, controllers=1, port=0, isolation="process") as lab, tempfile.TemporaryDirectory() as folder:
         for topic, (count, size_bytes, codec) in TOPICS.items():
             lab.create_topic(topic, 3)
