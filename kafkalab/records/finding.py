@@ -13,7 +13,7 @@ from kafkalab.records.decoding import Decoder, Side, data_of
 from kafkalab.records.exact_json import json_beginning
 from kafkalab.records.formats import Decoded, RegistryAddress, automatic
 from kafkalab.records.reading.committed import CommittedLogs
-from kafkalab.records.reading.filter_check import FilterCheck, why_untested
+from kafkalab.records.reading.filter_check import FilterCheck
 from kafkalab.records.reading.logs import NO_LEADER, FetchedLogs
 from kafkalab.records.reading.query import UNTESTED
 from kafkalab.records.reading.scan import Scan
@@ -29,6 +29,10 @@ from kafkalab.records.table.results import FieldCounts
 from kafkalab.records.table.survey import Survey
 
 _SHOWN_LENGTH: Final = 200
+_UNDECODABLE: Final = translatable(
+    "The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for "
+    "example by its key. {reason}"
+)
 _FIELD_UNDECODABLE: Final = translatable("{field} is left out of {count:,} of {total:,} records, because they cannot be decoded.")
 
 
@@ -239,7 +243,9 @@ class MatchReader:
             elif not record.is_data or record.transaction_status is TransactionStatus.ABORTED:
                 continue
             elif self._filter and (reason := self._filter.problem(record)):
-                self._first_untested = self._first_untested or why_untested(record, reason)
+                self._first_untested = self._first_untested or _UNDECODABLE.format(
+                    topic=record.topic, partition=record.partition, offset=record.offset, reason=reason
+                )
                 self._untested += 1
                 if self._filter.plain.test(record):
                     yield record

@@ -480,6 +480,10 @@
   <context>
     <name>kafkalab/records/finding.py</name>
     <message>
+      <source>The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for example by its key. {reason}</source>
+      <translation>{topic}-{partition} 오프셋 {offset}의 레코드를 디코딩할 수 없어 필터를 적용할 수 없습니다. 스키마를 등록하거나 키 등의 조건으로 이 레코드를 제외하세요. {reason}</translation>
+    </message>
+    <message>
       <source>{field} is left out of {count:,} of {total:,} records, because they cannot be decoded.</source>
       <translation>레코드 {total:,}개 중 {count:,}개는 디코딩할 수 없어 {field} 필드를 생략했습니다.</translation>
     </message>
@@ -1304,10 +1308,6 @@
   </context>
   <context>
     <name>kafkalab/records/reading/filter_check.py</name>
-    <message>
-      <source>The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for example by its key. {reason}</source>
-      <translation>{topic}-{partition} 오프셋 {offset}의 레코드를 디코딩할 수 없어 필터를 적용할 수 없습니다. 스키마를 등록하거나 키 등의 조건으로 이 레코드를 제외하세요. {reason}</translation>
-    </message>
     <message>
       <source>The fields of {field} cannot be searched, because {topic} has binary data without a schema ID.</source>
       <translation>{topic}에 스키마 ID가 없는 바이너리 데이터가 있어 {field}의 필드를 검색할 수 없습니다.</translation>
@@ -2521,6 +2521,13 @@
     <message>
       <source>{count} more</source>
       <translation>외 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/records/lines.py</name>
+    <message>
+      <source>tombstone</source>
+      <translation>툼스톤</translation>
     </message>
   </context>
   <context>

@@ -20,19 +20,10 @@ from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
 from kafkalab.records.search.syntax import FilterError, comparisons, parse
 from kafkalab.records.search.typos import Typo, find_typo, mentions_field
-from kafkalab.records.search.undecodable import CautiousFilter
 from kafkalab.records.writing.conventions import PARTITIONS_SAMPLED, latest_records
 
 OFFSETS_SAMPLED: Final = 20
 """The number of latest offsets per partition whose fields are compared with those in a filter."""
-_UNDECODABLE: Final = translatable(
-    "The filter cannot test {topic}-{partition} offset {offset}, which cannot be decoded. Register its schema, or exclude the record, for "
-    "example by its key. {reason}"
-)
-
-
-def why_untested(record: ListedRecord, reason: str) -> str:
-    return _UNDECODABLE.format(topic=record.topic, partition=record.partition, offset=record.offset, reason=reason)
 
 
 def warning_about(query: RecordQuery, cancel: threading.Event, offsets_max: int | None, *, has_matches: bool) -> str:
@@ -45,7 +36,7 @@ def warning_about(query: RecordQuery, cancel: threading.Event, offsets_max: int 
                 ranges = {partition: offsets[-max(1, offsets_max // len(ranges)) :] for partition, offsets in ranges.items()}
             check = FilterCheck(query.filter, logs, ranges, decoder, time.time_ns() // 1_000_000)
             check.confirm_typo(has_matches=has_matches)
-            return check.suspicion(has_matches=has_matches) or check.untested()
+            return check.suspicion(has_matches=has_matches)
     except FilterError as error:
         return str(error)
     except ClientError:
@@ -86,11 +77,6 @@ class FilterCheck:
             if is_strict:
                 raise
         return ""
-
-    def untested(self) -> str:
-        """Describe one of the latest records that the filter cannot test, or return an empty string."""
-        cautious = CautiousFilter(self._node, self._decoder, self._now_ms)
-        return next((why_untested(record, reason) for record in self._latest_records() if (reason := cautious.problem(record))), "")
 
     def check_fields(self, *, has_matches: bool) -> None:
         """Raise :class:`FilterError` if a field in the filter does not fit the latest records."""

@@ -1,9 +1,10 @@
 """The popover in which the user chooses a topic's columns."""
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QCoreApplication, QEvent, QObject, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QTreeWidget, QTreeWidgetItem, QWidget
 
@@ -13,12 +14,13 @@ from kafkalab.ui.itemmodels.record_columns import full_title
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.painter import TextDelegate
 from kafkalab.ui.theme.style import applied_theme
+from kafkalab.ui.theme.tokens import ROW_HEIGHT
 from kafkalab.ui.widgets.basic import LinkLabel, hairline, label
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.painting import colour
 
 WIDTH: Final = 460
-LIST_HEIGHT: Final = 340
+LIST_HEIGHT: Final = 16 * ROW_HEIGHT
 PATH_WIDTH: Final = 270
 _PATH_ROLE: Final = Qt.ItemDataRole.UserRole
 _LIST_KEYS: Final = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
@@ -35,6 +37,7 @@ class ColumnPicker(Popover):
         super().__init__(parent, tr("Choose columns"))
         self.setFixedWidth(WIDTH)
         self._items: dict[str, QTreeWidgetItem] = {}
+        self._shown_parents = {path.casefold().rpartition(".")[0] for path in shown}
         self.search = QLineEdit()
         self.search.setAccessibleName(tr("Field name or path"))
         self.search.setPlaceholderText(tr("Find a field, or type a path such as value.items[0].sku"))
@@ -73,6 +76,7 @@ class ColumnPicker(Popover):
                 item.setCheckState(0, Qt.CheckState.Unchecked)
                 item.setData(0, _PATH_ROLE, path)
                 item.setToolTip(0, path)
+                item.setSizeHint(0, QSize(0, ROW_HEIGHT))
                 item.setForeground(1, colour(applied_theme().muted))
             self._items[path].setText(1, example)
         self._narrow()
@@ -95,12 +99,13 @@ class ColumnPicker(Popover):
             if not item.isHidden():
                 found.append(path)
         if typed and found:
-            # Enter adds the field with exactly this name, and one that has a value before one that has none.
-            best = min(
-                found, key=lambda path: (path.casefold() != typed, not path.casefold().endswith(f".{typed}"), not self._items[path].text(1))
-            )
-            self.fields.setCurrentItem(self._items[best])
+            self.fields.setCurrentItem(self._items[max(found, key=partial(self._likelihood, typed))])
         self.show_problem("")
+
+    def _likelihood(self, typed: str, path: str) -> tuple[bool, ...]:
+        """Rank the fields for Enter: by their name, and then by whether a column has a field of the same object."""
+        parent, _, name = path.casefold().rpartition(".")
+        return path.casefold() == typed, name == typed, parent in self._shown_parents
 
     def _toggle(self, item: QTreeWidgetItem) -> None:
         self.toggled.emit(item.data(0, _PATH_ROLE), item.checkState(0) is not Qt.CheckState.Checked)

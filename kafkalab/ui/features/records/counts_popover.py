@@ -21,7 +21,7 @@ from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label, segment_button
 from kafkalab.ui.widgets.boxes import hbox, vbox
 
-WIDTH: Final = 360
+WIDTH: Final = 372
 
 
 class CountsPopover(Popover):

@@ -54,7 +54,8 @@ class LineLayout:
         cells = [self._cell(row, path, tone) for path in self.paths]
         if self._needs_whole_value(row):
             cells[self.lead : self.lead + self._span] = [Cell(is_empty=True)] * self._span
-            cells[self.lead] = Cell(_runs(row.value, "muted"), span=self._span)
+            runs = ((f"∅ {tr('tombstone')}", "muted"),) if row.value is None else _runs(row.value, "muted")
+            cells[self.lead] = Cell(runs, span=self._span)
         if row.transaction_status > TransactionStatus.COMMITTED:
             words = WORDS_BY_STATUS[row.transaction_status]
             cells[self.lead] = _marked(cells[self.lead], (f"{words.glyph} {tr(words.word)}  ", words.tone))

@@ -3,7 +3,7 @@
 from typing import Final
 
 from PySide6.QtCore import QEvent, QPoint, QRect, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QFocusEvent, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
+from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QHeaderView
 
 from kafkalab.records.table.results import FieldCounts, Histogram
@@ -150,6 +150,12 @@ class SummaryHeader(QHeaderView):
     def mousePressEvent(self, event: QMouseEvent) -> None:
         self._is_summary_pressed = event.position().y() >= TITLE_HEIGHT
         super().mousePressEvent(event)
+
+    def event(self, event: QEvent) -> bool:
+        if isinstance(event, QContextMenuEvent) and event.reason() is QContextMenuEvent.Reason.Keyboard:
+            self.customContextMenuRequested.emit(QPoint(self.sectionViewportPosition(self.current) + PADDING, TITLE_HEIGHT))
+            return True
+        return super().event(event)
 
     def viewportEvent(self, event: QEvent) -> bool:
         if isinstance(event, QHelpEvent) and event.type() == QEvent.Type.ToolTip:

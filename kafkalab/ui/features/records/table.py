@@ -1,5 +1,6 @@
 """The table of records."""
 
+import re
 from collections.abc import Collection, Mapping
 from functools import cache, lru_cache
 from typing import Final
@@ -32,6 +33,8 @@ RESERVED_WIDTH_MAX: Final = 110
 LEAD_WIDTH: Final = 60
 CHARACTER_WIDTH_MIN: Final = 3
 SAVE_PAUSE_MS: Final = 400
+NAME_CHARACTERS_MAX: Final = 120
+_NAME: Final = re.compile(r"[A-Za-z/][\w./:-]*", re.ASCII)
 
 
 @cache
@@ -42,6 +45,9 @@ def _colours(theme: Theme) -> dict[str, QColor]:
 
 @lru_cache(maxsize=2048)
 def _fit(text: str, room: int, is_match: bool = False) -> str:
+    if len(text) <= NAME_CHARACTERS_MAX and _NAME.fullmatch(text):
+        # Names such as com.example.OrderPaid often differ only at the end.
+        return metrics(_font(is_match)).elidedText(text, Qt.TextElideMode.ElideMiddle, room)
     # Measuring is slow for long text, so first cut off what cannot fit in any case.
     shown = visible(text)[: max(0, room) // CHARACTER_WIDTH_MIN + 1]
     return metrics(_font(is_match)).elidedText(shown, Qt.TextElideMode.ElideRight, room)

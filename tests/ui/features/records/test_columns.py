@@ -195,7 +195,7 @@ def test_stored_columns_open_and_invalid_entries_are_skipped(qapp, tmp_path):
 
 def test_summaries_and_sorting_follow_the_latest_values_and_the_live_tail(live):
     view = show(live, "few")
-    assert texts(live, view, "value.n")[0] == "∅ null", "a tombstone"
+    assert texts(live, view, "value.n")[0] == "∅ tombstone"
     view.bar.live.click()
     produce(live.lab, "few", [{"key": "d", "value": '{"n": 3}'}])
     live.wait(lambda: view.records.status.coverage.records == 6)
@@ -220,6 +220,26 @@ def test_a_text_search_shows_the_value_and_a_typo_is_named(live):
     enter(view.bar.search, f"{STATUS} = NEW")
     wait_until_shown(live, view)
     assert not view.message.isVisible()
+
+
+def test_odd_values_are_counted_and_a_search_says_what_it_could_not_decode(live):
+    live.lab.create_topic("odd", 1)
+    values = [b"\0\0\0\0\7\xff\xfe\xfd\xfc", '{"x": "\\ud800<b>\\n"}', '{"x": null}', '{"x": 0e999999999}', '{"x": "null"}']
+    produce(live.lab, "odd", [{"value": value} for value in values])
+    view = show(live, "odd")
+    found = counts(view, "value.x")
+    assert len(found) == 5 and (found["undecodable"], found["∅ null"], found['"null"']) == (1, 1, 1)
+    assert not view.grab().isNull()
+    enter(view.bar.search, "value.x = 0")
+    assert texts(live, view, "value.x") == ["0e999999999"] and view.records.status.undecodable == 1 and view.message.isVisible()
+    assert not view.grab().isNull()
+
+
+def test_a_dragged_column_moves_with_its_cells(live):
+    view = show(live, "events")
+    view.table.header.moveSection(SUGGESTED.index("key"), 0)
+    assert visible_paths(view)[:2] == ["key", "timestamp"] and view.table.header.logicalIndex(0) == 0
+    assert view.records.index(0, 0).data() == f"o-{COUNT - 1}"
 
 
 def test_the_shown_columns_are_exported_in_their_order(live, tmp_path):
