@@ -96,6 +96,9 @@ class Listing:
         """Set the columns to summarize, and whether to count all records instead of only the newest."""
         self._summarizer.paths = tuple(paths)
         self._summarizer.wants_all = wants_all
+        with self._report_lock:
+            # The UI waits for a report, even if there is nothing left that can be counted.
+            self._reported = None
         self._wake.set()
 
     def filter_warning(self, offsets_max: int | None) -> str:

@@ -89,7 +89,10 @@ class Bins:
     def _amounts(self, values: Sequence[Any]) -> Sequence[int | Decimal] | None:
         if self._path == TIME:
             return values
-        amounts: list[Any] = list(map(timestamp_in if self._is_time else amount_in, values))
+        if not self._is_time and set(map(type, values)) == {int}:
+            amounts = list(values)
+        else:
+            amounts = list(map(timestamp_in if self._is_time else amount_in, values))
         if any(amount is None for amount in amounts):
             return None
         if self._is_time:

@@ -100,7 +100,10 @@ class RecordsModel(QAbstractTableModel):
         self._next, self.mistake = None, ""
         old = self.listing.query if self.listing else None
         is_resorted = query is not None and old is not None and query != old and replace(query, sort=old.sort) == old
-        self.wants_all = self.wants_all and is_resorted and self._reads_freely
+        if self.wants_all and not (is_resorted and self._reads_freely):
+            # The old list stays if the new filter is invalid, and must not go on counting.
+            self.wants_all = False
+            self._summarize()
         if query is None or old is None or replace(query, filter=old.filter, sort=old.sort) != old:
             self._show(None)
         if query is not None and not self._reader.is_closed:
