@@ -96,12 +96,14 @@ def test_only_committed_records_count_even_after_an_open_transaction(lab):
     stalled.flush(WAIT_S)
     for number in range(6):
         busy.begin_transaction()
-        # Large values put each transaction into a separate fetch.
-        busy.produce("paid", bytes(200_000), b"%d" % number)
+        busy.produce("paid", b"", b"%d" % number)
+        # A backward scan then reaches the earlier transactions in a later step.
+        for _ in range(2000):
+            busy.produce("paid", b"")
         busy.flush(WAIT_S)
         (busy.abort_transaction if number % 2 else busy.commit_transaction)(WAIT_S)
     assert lab.count_records("paid", "key").as_dict() == {"0": 1, "2": 1, "4": 1}
-    assert [record.key for record in lab.find_records("paid", last=9)] == [b"0", b"2", b"4"]
+    assert [record.key for record in lab.find_records("paid", "key != null", last=9)] == [b"0", b"2", b"4"]
     stalled.abort_transaction(WAIT_S)
 
 

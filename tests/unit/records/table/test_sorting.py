@@ -33,5 +33,6 @@ def test_only_the_first_records_are_kept(monkeypatch, is_descending):
 
 def test_a_list_that_is_cut_by_size_has_no_gap(monkeypatch):
     monkeypatch.setattr(ranking, "RANKED_BYTES_MAX", 3000)
+    monkeypatch.setattr(ranking, "RANKED_MIN", 1)
     sizes = [*range(200, 100, -1), 1, 2, 3]
-    assert sorted_offsets(records_of("x" * size for size in sizes), "size", is_descending=True) == list(range(ranking.RANKED_MIN))
+    assert sorted_offsets(records_of("x" * size for size in sizes), "size", is_descending=True, step=100) == list(range(15))
