@@ -12,7 +12,7 @@ from kafkalab.ui.itemmodels.roles import Index
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.painter import TextDelegate
-from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.theme.style import applied_theme
 from kafkalab.ui.theme.tokens import RADIUS_FIELD, ROW_HEIGHT
 from kafkalab.ui.widgets.painting import CENTRE, RIGHT, draw_text, pen, rounded, text_width
@@ -73,9 +73,9 @@ class CountsList(QTableWidget):
 def _item(text: str, entry: Entry, column: int) -> QTableWidgetItem:
     item = QTableWidgetItem(text)
     if column == TEXT:
-        item.setToolTip(text)
+        item.setToolTip(visible_lines(text))
     elif column in (ONLY, NOT) and entry.condition is not None and text:
-        item.setToolTip(entry.condition.without if column == NOT else entry.condition.only)
+        item.setToolTip(visible_lines(entry.condition.without if column == NOT else entry.condition.only))
         item.setData(Qt.ItemDataRole.AccessibleTextRole, f"{text}: {entry.text}, {entry.count_text}")
     return item
 
