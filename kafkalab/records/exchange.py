@@ -369,8 +369,8 @@ def _filter_problems(finder: MatchReader, *, has_matches: bool) -> list[str]:
 def _arrivals(finder: MatchReader, *, may_quote: bool) -> list[str]:
     """Describe the latest records in the topic, whether or not they match."""
     from kafkalab.records.finding import decoded_record
+    from kafkalab.records.reading.scan import latest_records
     from kafkalab.records.record import TransactionStatus
-    from kafkalab.records.writing.conventions import latest_records
 
     topic = finder.logs.topic
     lines = [f"{topic} has an open transaction. Its records, and any after them, count once it ends."] * finder.has_open_transaction

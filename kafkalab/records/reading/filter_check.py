@@ -13,14 +13,13 @@ from kafkalab.records.decoding import Decoder, Side, data_of
 from kafkalab.records.formats import FormatError
 from kafkalab.records.reading.logs import Logs, open_logs
 from kafkalab.records.reading.query import RecordQuery
-from kafkalab.records.reading.scan import Scan
+from kafkalab.records.reading.scan import PARTITIONS_SAMPLED, Scan, latest_records
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import Filter, compile_node
 from kafkalab.records.search.mismatches import Evidence, needs_evidence
 from kafkalab.records.search.paths import paths_in
 from kafkalab.records.search.syntax import FilterError, comparisons, parse
 from kafkalab.records.search.typos import Typo, find_typo, mentions_field
-from kafkalab.records.writing.conventions import PARTITIONS_SAMPLED, latest_records
 
 OFFSETS_SAMPLED: Final = 20
 """The number of latest offsets per partition whose fields are compared with those in a filter."""

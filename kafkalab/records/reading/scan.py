@@ -20,6 +20,8 @@ GROWTH: Final = 8
 long search.
 """
 MISSES_PER_STEP: Final = 500
+PARTITIONS_SAMPLED: Final = 12
+"""How many partitions a sample of a topic's latest records is taken from."""
 
 Step = tuple[int, "PartitionScan", int, ListedRecord | None]
 """The result of one step in a partition scan. The tuple holds the timestamp reached, the scan object, the number of offsets scanned, and
@@ -178,3 +180,9 @@ class Scan:
         for _, scan, passed, record in self._steps:
             scan.passed = passed
             yield record
+
+
+def latest_records(logs: Logs, ranges: Mapping[int, range], per_partition: int) -> list[ListedRecord]:
+    """Return the data records among the last offsets of each range, oldest first."""
+    scan = Scan(logs, {partition: offsets[-per_partition:] for partition, offsets in ranges.items()})
+    return [record for record in scan if record is not None and record.is_data]

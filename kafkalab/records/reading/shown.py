@@ -1,9 +1,10 @@
 """The record data sent to the UI: table rows and detail pane content."""
 
 from collections.abc import Mapping
-from typing import Final, Literal, NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalab.records.record import ListedRecord, TransactionStatus
+from kafkalab.records.table.results import FieldCell
 
 CELL_CHARACTERS: Final = 240
 TEXT_CHARACTERS: Final = 20_000
@@ -17,13 +18,6 @@ class ShownCell(NamedTuple):
     before: str
     match: str = ""
     after: str = ""
-
-
-class FieldCell(NamedTuple):
-    """A field's value in a table cell. Only text and amounts have a ``text``."""
-
-    kind: Literal["text", "amount", "null", "missing", "undecodable"]
-    text: str = ""
 
 
 class ShownRow(NamedTuple):

@@ -5,11 +5,12 @@ from typing import Any
 
 from kafkalab.records.decoding import Decoder
 from kafkalab.records.exact_json import json_beginning
-from kafkalab.records.reading.shown import CELL_CHARACTERS, FieldCell
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.projection import Absent, project
 from kafkalab.records.table.columns import HEADERS, KEY, VALUE, names_an_id
+from kafkalab.records.table.results import FieldCell
 from kafkalab.records.table.sampling import sampled_fields
+from kafkalab.records.table.tally import VALUE_CHARACTERS
 from kafkalab.records.table.values import amount_in, read_columns
 
 
@@ -42,7 +43,7 @@ def _cell(data: Any, *, may_be_amount: bool) -> FieldCell:
         return FieldCell("null")
     if isinstance(data, Absent):
         return FieldCell("missing" if data is Absent.MISSING else "undecodable")
-    text = data if isinstance(data, str) else json_beginning(data, CELL_CHARACTERS + 1)
-    if len(text) > CELL_CHARACTERS:
-        text = text[:CELL_CHARACTERS] + "…"
+    text = data if isinstance(data, str) else json_beginning(data, VALUE_CHARACTERS + 1)
+    if len(text) > VALUE_CHARACTERS:
+        text = text[:VALUE_CHARACTERS] + "…"
     return FieldCell("amount" if may_be_amount and amount_in(data) is not None else "text", text)

@@ -1,7 +1,7 @@
-"""The results of counting records by their fields."""
+"""The results of reading, counting and sorting records by their fields."""
 
 from decimal import Decimal
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from kafkalab.records.exact_json import write_json
 
@@ -64,6 +64,13 @@ class Summary(NamedTuple):
     counts: FieldCounts
     histogram: Histogram | None = None
     """Set if the values are numbers or times."""
+
+
+class FieldCell(NamedTuple):
+    """A field's value in a table cell. Only text and amounts have a ``text``."""
+
+    kind: Literal["text", "amount", "null", "missing", "undecodable"]
+    text: str = ""
 
 
 class Sort(NamedTuple):

@@ -18,12 +18,11 @@ from kafkalab.client.security import ClientSecurity
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.formats import FormatChoice, FormatError, FormatKind, RegistryAddress, automatic, decode_or_guess, open_format
 from kafkalab.records.formats.frames import has_schema_id
-from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs, Logs
-from kafkalab.records.reading.scan import Scan
+from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs
+from kafkalab.records.reading.scan import PARTITIONS_SAMPLED, latest_records
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.writing.layouts import Layout, layout_of
 
-PARTITIONS_SAMPLED: Final = 12
 OFFSETS_PER_PARTITION: Final = 8
 RETRY_S: Final = 1.0
 """Short, because a broker that is down must not hold up a write to another broker."""
@@ -123,12 +122,6 @@ def conventions_of(client: KafkaClient, topic: str, registry: RegistryAddress | 
         key_layout=layout_of([record.key for record in latest if record.key], "key"),
         value_layout=layout_of([record.value for record in latest if record.value], "value"),
     )
-
-
-def latest_records(logs: Logs, ranges: Mapping[int, range], per_partition: int) -> list[ListedRecord]:
-    """Return the data records among the last offsets of each range, oldest first."""
-    scan = Scan(logs, {partition: offsets[-per_partition:] for partition, offsets in ranges.items()})
-    return [record for record in scan if record is not None and record.is_data]
 
 
 def sample_topic(client: KafkaClient, topic: str) -> tuple[int, list[ListedRecord]]:

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import Final
 
-from kafkalab.records.reading.shown import FieldCell
 from kafkalab.records.table.columns import HEADERS, KEY, OFFSET, PARTITION, SIZE, TIME, VALUE, short_names
+from kafkalab.records.table.results import FieldCell
 from kafkalab.ui.language import tr, translatable
 
 Run = tuple[str, str]

@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from kafkalab.records.reading.shown import FieldCell, ShownCell, ShownRow
+from kafkalab.records.reading.shown import ShownCell, ShownRow
 from kafkalab.records.record import TransactionStatus
 from kafkalab.records.table.columns import HEADERS, KEY, OFFSET, PARTITION, PLAIN_COLUMNS, SIZE, TIME, VALUE, side_of
+from kafkalab.records.table.results import FieldCell
 from kafkalab.records.times import format_time
 from kafkalab.ui.features.records.wording import WORDS_BY_STATUS
 from kafkalab.ui.itemmodels.record_columns import NULL_RUN, Run, field_run

@@ -10,10 +10,10 @@ from PySide6.QtCore import QStandardPaths
 
 from kafkalab.client.errors import Cancelled
 from kafkalab.records.decoding import Decoder
+from kafkalab.records.files.column_exporting import export_columns
 from kafkalab.records.files.exporting import export_records
 from kafkalab.records.formats import FormatChoice
 from kafkalab.records.record import RecordSource
-from kafkalab.records.table.exporting import export_columns
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.records_dialog import RecordsDialog
 from kafkalab.ui.features.writing.sending_dialog import explain

@@ -6,7 +6,7 @@ import threading
 import pytest
 
 from kafkalab.client.errors import Cancelled
-from kafkalab.records.table.exporting import export_columns
+from kafkalab.records.files.column_exporting import export_columns
 from tests.unit.records.table.samples import DECODER, UNKNOWN_SCHEMA, records_of, with_field
 
 
