@@ -5,7 +5,7 @@ import json
 from contextlib import suppress
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from kafkalab.engine.record.batch import Record
@@ -154,6 +154,8 @@ def test_data_with_a_schema(registry, tmp_path, language, schema, texts):
 
     @settings(SETTINGS, max_examples=40)
     @given(texts, DAMAGE, PATHS)
+    @example('{"a": 1}', [(-1, 0, b"\0")], ["value.a"])
+    @example('{"a": 1}', [(-2, 1, b"")], ["value.a"])
     def check(text, damage, paths):
         bare = text.encode()
         with suppress(FormatError):
