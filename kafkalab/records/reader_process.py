@@ -15,14 +15,18 @@ from kafkalab.cluster.processes.frames import RemoteCall
 from kafkalab.cluster.processes.parent_link import parent_link
 from kafkalab.common.processes.collector import collect_rarely
 from kafkalab.common.texts import translatable
+from kafkalab.records.changes.comparing import compare_before_and_after, compare_records
+from kafkalab.records.changes.previous import find_previous
+from kafkalab.records.changes.results import Changes, Previous, SourcedRecord
 from kafkalab.records.decoding import Side
 from kafkalab.records.joins.comparing import compare_keys
 from kafkalab.records.reading.error_groups import count_errors
 from kafkalab.records.reading.latest_listing import LatestListing
 from kafkalab.records.reading.listing import Listing
+from kafkalab.records.reading.newest import newest_columns
 from kafkalab.records.reading.previews import detail_of, json_of, row_of
 from kafkalab.records.reading.query import RecordQuery
-from kafkalab.records.reading.shown import Detail, ErrorGroups, ShownRow
+from kafkalab.records.reading.shown import Detail, ErrorGroups, FieldCell, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.syntax import FilterError
 from kafkalab.records.streams.results import Store, StoreRequest
@@ -30,7 +34,7 @@ from kafkalab.records.streams.session import StoreSession
 from kafkalab.records.table.cells import field_cells, field_examples
 from kafkalab.records.table.choice import SAMPLED_RECORDS, telling_columns
 from kafkalab.records.table.values import in_batches, read_columns
-from kafkalab.records.tracing.details import NamedValue, read_detail, read_values
+from kafkalab.records.tracing.details import NamedValue, read_cells, read_detail, read_values
 from kafkalab.records.tracing.live import LiveTrace
 from kafkalab.records.tracing.search import TraceSource
 
@@ -104,6 +108,21 @@ class Reader:
 
     def trace_values(self, source: TraceSource, records: Sequence[TracedRecord]) -> list[NamedValue]:
         return read_values(source, records)
+
+    def trace_cells(self, source: TraceSource, records: Sequence[TracedRecord], paths: Sequence[str]) -> list[dict[str, FieldCell]]:
+        return read_cells(source, records, paths)
+
+    def newest_columns(self, query: RecordQuery) -> tuple[str, ...]:
+        return newest_columns(query)
+
+    def find_previous(self, record: SourcedRecord, below: int, budget_bytes: int) -> Previous:
+        return find_previous(record, below, budget_bytes)
+
+    def compare_records(self, old: SourcedRecord, new: SourcedRecord) -> Changes:
+        return compare_records(old, new)
+
+    def compare_before_and_after(self, event: SourcedRecord) -> Changes | None:
+        return compare_before_and_after(event)
 
     def rows(self, number: int, rows: Sequence[int], paths: Sequence[str]) -> dict[int, ShownRow]:
         """Return the rows, each with the cells of these fields."""

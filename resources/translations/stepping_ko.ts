@@ -96,26 +96,6 @@
       <translation>레코드 단계 실행…</translation>
     </message>
     <message>
-      <source>Field</source>
-      <translation>필드</translation>
-    </message>
-    <message>
-      <source>Value</source>
-      <translation>값</translation>
-    </message>
-    <message>
-      <source>Fields</source>
-      <translation>필드</translation>
-    </message>
-    <message>
-      <source>Time</source>
-      <translation>시각</translation>
-    </message>
-    <message>
-      <source>Event</source>
-      <translation>이벤트</translation>
-    </message>
-    <message>
       <source>After it was delivered</source>
       <translation>전달된 뒤</translation>
     </message>
@@ -124,8 +104,12 @@
       <translation>선택한 레코드 없음</translation>
     </message>
     <message>
-      <source>Key</source>
-      <translation>키</translation>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Event</source>
+      <translation>이벤트</translation>
     </message>
     <message numerus="yes">
       <source>and {n} more in Output</source>

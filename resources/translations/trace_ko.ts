@@ -318,6 +318,23 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/features/trace/topic_counts.py</name>
+    <message>
+      <source>Selects the next record of this topic</source>
+      <translation>이 토픽의 다음 레코드를 선택합니다</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records in {topic}</source>
+      <translation>
+        <numerusform>{topic}의 레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>and {count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/trace/view.py</name>
     <message>
       <source>Key, ID or header value</source>

@@ -6637,6 +6637,256 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/record_view/change_list.py</name>
+    <message>
+      <source>Changed fields</source>
+      <translation>변경된 필드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} fields are the same</source>
+      <translation>
+        <numerusform>필드 {n}개는 동일합니다</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>The other fields were not compared.</source>
+      <translation>나머지 필드는 비교하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>missing</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>undecodable</source>
+      <translation>디코딩 불가</translation>
+    </message>
+    <message>
+      <source>{count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/record_view/changes_view.py</name>
+    <message>
+      <source>this key's previous record</source>
+      <translation>이 키의 이전 레코드</translation>
+    </message>
+    <message>
+      <source>another record</source>
+      <translation>다른 레코드</translation>
+    </message>
+    <message>
+      <source>the event's “before”</source>
+      <translation>이벤트의 “before”</translation>
+    </message>
+    <message>
+      <source>Search older records</source>
+      <translation>더 오래된 레코드 검색</translation>
+    </message>
+    <message>
+      <source>Compared with</source>
+      <translation>비교 대상</translation>
+    </message>
+    <message>
+      <source>This key's previous record</source>
+      <translation>이 키의 이전 레코드</translation>
+    </message>
+    <message>
+      <source>The change event's “before”</source>
+      <translation>변경 이벤트의 “before”</translation>
+    </message>
+    <message>
+      <source>Pin this record, and select another</source>
+      <translation>이 레코드를 고정하고 다른 레코드 선택</translation>
+    </message>
+    <message>
+      <source>This record is pinned. Select another record to compare it with.</source>
+      <translation>이 레코드를 고정했습니다. 비교할 다른 레코드를 선택하세요.</translation>
+    </message>
+    <message>
+      <source>The record has no key.</source>
+      <translation>이 레코드에는 키가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No earlier record has this key, back to offset {offset}.</source>
+      <translation>오프셋 {offset}까지 검색했지만 이 키의 이전 레코드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The partition holds no earlier record with this key.</source>
+      <translation>이 파티션에는 이 키의 이전 레코드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The recording holds no earlier record with this key.</source>
+      <translation>녹화에는 이 키의 이전 레코드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>This record is not a change event: it has no “before” and “after”.</source>
+      <translation>이 레코드는 변경 이벤트가 아닙니다. “before”와 “after”가 없습니다.</translation>
+    </message>
+    <message>
+      <source>before → after</source>
+      <translation>before → after</translation>
+    </message>
+    <message>
+      <source>Comparing…</source>
+      <translation>비교 중…</translation>
+    </message>
+    <message>
+      <source>no changes</source>
+      <translation>변경 없음</translation>
+    </message>
+    <message>
+      <source>offset {offset}</source>
+      <translation>오프셋 {offset}</translation>
+    </message>
+    <message>
+      <source>{place}, {duration} earlier</source>
+      <translation>{place}, {duration} 전</translation>
+    </message>
+    <message>
+      <source>{place}, {duration} later</source>
+      <translation>{place}, {duration} 후</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/record_view/content.py</name>
+    <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Changes</source>
+      <translation>변경</translation>
+    </message>
+    <message>
+      <source>Key</source>
+      <translation>키</translation>
+    </message>
+    <message>
+      <source>Headers</source>
+      <translation>헤더</translation>
+    </message>
+    <message>
+      <source>Batch</source>
+      <translation>배치</translation>
+    </message>
+    <message>
+      <source>Tree</source>
+      <translation>트리</translation>
+    </message>
+    <message>
+      <source>Pretty</source>
+      <translation>들여쓰기</translation>
+    </message>
+    <message>
+      <source>Text</source>
+      <translation>텍스트</translation>
+    </message>
+    <message>
+      <source>Hex</source>
+      <translation>16진수</translation>
+    </message>
+    <message>
+      <source>The value is null. In a compacted topic, this is a tombstone, which marks the key for deletion.</source>
+      <translation>값이 null입니다. 컴팩션 토픽에서는 해당 키를 삭제하는 툼스톤입니다.</translation>
+    </message>
+    <message>
+      <source>The record has no key.</source>
+      <translation>이 레코드에는 키가 없습니다.</translation>
+    </message>
+    <message>
+      <source>The record has no headers.</source>
+      <translation>이 레코드에는 헤더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Showing the first {count} characters. To see the full value, switch to Hex, copy the value, or save it to a file.</source>
+      <translation>처음 {count}자만 표시합니다. 전체를 보려면 16진수를 선택하거나 값을 복사 또는 저장하세요.</translation>
+    </message>
+    <message>
+      <source>first offset</source>
+      <translation>첫 오프셋</translation>
+    </message>
+    <message>
+      <source>last offset</source>
+      <translation>마지막 오프셋</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>size in the log</source>
+      <translation>로그에서의 크기</translation>
+    </message>
+    <message>
+      <source>compression</source>
+      <translation>압축</translation>
+    </message>
+    <message>
+      <source>timestamp type</source>
+      <translation>타임스탬프 유형</translation>
+    </message>
+    <message>
+      <source>leader epoch</source>
+      <translation>리더 에포크</translation>
+    </message>
+    <message>
+      <source>producer id</source>
+      <translation>프로듀서 ID</translation>
+    </message>
+    <message>
+      <source>producer epoch</source>
+      <translation>프로듀서 에포크</translation>
+    </message>
+    <message>
+      <source>sequence</source>
+      <translation>시퀀스</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/record_view/field_tree.py</name>
+    <message>
+      <source>Add as a column</source>
+      <translation>열로 추가</translation>
+    </message>
+    <message>
+      <source>Show only records with this value</source>
+      <translation>이 값을 가진 레코드만 표시</translation>
+    </message>
+    <message>
+      <source>Hide records with this value</source>
+      <translation>이 값을 가진 레코드 숨기기</translation>
+    </message>
+    <message>
+      <source>Copy path</source>
+      <translation>경로 복사</translation>
+    </message>
+    <message>
+      <source>Copy value</source>
+      <translation>값 복사</translation>
+    </message>
+    <message>
+      <source>Fields</source>
+      <translation>필드</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} fields</source>
+      <translation>
+        <numerusform>필드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} entries</source>
+      <translation>
+        <numerusform>항목 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{count} more</source>
+      <translation>외 {count}개</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/rewind/past.py</name>
     <message>
       <source>Nothing has been recorded yet.</source>

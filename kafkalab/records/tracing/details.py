@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from typing import Final, NamedTuple
@@ -16,7 +16,9 @@ from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs, Logs
 from kafkalab.records.reading.previews import detail_of
 from kafkalab.records.reading.recorded import RecordedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MIN, PartitionScan
-from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail, JsonNode
+from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail, FieldCell, JsonNode
+from kafkalab.records.record import ListedRecord
+from kafkalab.records.table.cells import field_cells
 from kafkalab.records.tracing.search import TraceSource
 from kafkalab.records.tracing.values import is_correlation_header, trace_id_in
 
@@ -41,7 +43,19 @@ def read_detail(source: TraceSource, record: TracedRecord) -> Detail:
     :raises ValueError: if the record cannot be read.
     """
     with _open(source) as logs_of:
-        return _read(logs_of(record.topic), source, record)
+        return detail_of(_read(logs_of(record.topic), source, record), source.decoder(record.topic))
+
+
+def read_cells(source: TraceSource, records: Iterable[TracedRecord], paths: Sequence[str]) -> list[dict[str, FieldCell]]:
+    """Return each record's cells for these columns. A record that cannot be read has none."""
+    rows: list[dict[str, FieldCell]] = []
+    with _open(source) as logs_of:
+        for record in records:
+            try:
+                rows += field_cells([_read(logs_of(record.topic), source, record)], paths, source.decoder(record.topic))
+            except ValueError:
+                rows.append({})
+    return rows
 
 
 @contextmanager
@@ -54,7 +68,7 @@ def _open(source: TraceSource) -> Iterator[Callable[[str], Logs]]:
         yield partial(FetchedLogs, client)
 
 
-def _read(logs: Logs, source: TraceSource, record: TracedRecord) -> Detail:
+def _read(logs: Logs, source: TraceSource, record: TracedRecord) -> ListedRecord:
     if source.recorded is not None and record.partition not in logs.ranges(record.partition):
         raise ValueError(_NOT_RECORDED.format(position=record.position))
     offsets = range(record.offset, record.offset + 1)
@@ -62,7 +76,7 @@ def _read(logs: Logs, source: TraceSource, record: TracedRecord) -> Detail:
     try:
         for *_, found in scan.steps():
             if found is not None and found.batch is not None and _may_be_same(record.leader_epoch, found.batch.partition_leader_epoch):
-                return detail_of(found, source.decoder(record.topic))
+                return found
     except ClientError as error:
         raise ValueError(str(error)) from error
     text = translatable("The record at {position} is no longer in the log.") if source.recorded is None else _NOT_RECORDED
@@ -84,7 +98,7 @@ def read_values(source: TraceSource, records: Iterable[TracedRecord]) -> list[Na
     with _open(source) as logs_of:
         for record in records:
             try:
-                values += values_of(_read(logs_of(record.topic), source, record))
+                values += values_of(detail_of(_read(logs_of(record.topic), source, record), source.decoder(record.topic)))
             except ValueError as error:
                 failures.append(error)
     if failures and not values:

@@ -13,6 +13,8 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
 from kafkalab.analysis.trace.results import TracedRecord, TraceSubject, Transaction
+from kafkalab.records.changes.results import SourcedRecord
+from kafkalab.records.reading.query import RecordQuery
 from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.fields import TRANSACTION_WORDS
@@ -23,7 +25,6 @@ from kafkalab.ui.features.records.model import RecordsModel
 from kafkalab.ui.features.records.table import RecordsTable
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.shell.services.dead_letters import DeadLetterFacts
 from kafkalab.ui.shell.services.record_parties import RecordParties
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.trace import DetailTraceMenu, is_traced, show_trace
@@ -39,18 +40,18 @@ COPIED_ROWS_MAX: Final = 5000
 
 def record_pane(context: WindowContext, parties: QWidget, *buttons: QWidget) -> RecordDetail:
     """Build the inspector's view of the record that is selected on the visible page."""
-    registry, dead_letter, trace = context.registry, DeadLetterFacts(context), QPushButton(tr("Trace", "a value") + " ▾")
+    registry, pane, trace = context.registry, RecordDetail(context, parties), QPushButton(tr("Trace", "a value") + " ▾")
     resend = ActionButton(registry[RESEND_DEAD_LETTERS], text=tr("Resend…"))
     resend.setProperty("role", "primary")
-    dead_letter.recognized.connect(resend.setVisible)
-    pane = RecordDetail(resend, ActionButton(registry[RESEND]), trace, *buttons, dead_letter=dead_letter, parties=parties)
+    pane.dead_letter.recognized.connect(resend.setVisible)
+    for button in (resend, ActionButton(registry[RESEND]), trace, *buttons):
+        pane.buttons.addWidget(button)
 
     def offer_traces() -> None:
         if (detail := pane.detail) is not None:
             DetailTraceMenu(context, lambda use: use(detail), trace).open_below(trace)
 
     trace.clicked.connect(offer_traces)
-    pane.tree.trace_requested.connect(partial(show_trace, context))
     return pane
 
 
@@ -73,6 +74,7 @@ class SelectedRecord(QObject):
         record.
         """
         self._number: int | None = None
+        self._second_number: int | None = None
         self._is_fetching = False
         self._is_stale = False
         self._pane: RecordDetail | None = None
@@ -95,10 +97,12 @@ class SelectedRecord(QObject):
     @property
     def pane(self) -> RecordDetail:
         if self._pane is None:
-            more = QPushButton(tr("More") + " ▾")
+            more = QPushButton("⋯")
+            more.setAccessibleName(tr("More"))
+            more.setToolTip(tr("More"))
             more.clicked.connect(lambda: self._open_menu(more))
             self._pane = record_pane(self._context, self.parties, self.delete_key, more)
-            self._filter_from(self._pane)
+            self._pane.offer_filters(self.condition_chosen.emit)
         return self._pane
 
     def show_pane(self) -> None:
@@ -106,7 +110,7 @@ class SelectedRecord(QObject):
             self._context.inspector.show_detail(self.pane)
             self.delete_key.setVisible(self._is_compacted())
             if self.pane.detail is not self.detail:
-                self.pane.show_record(self.detail)
+                self.pane.show_record(self.detail, self._query)
                 self.parties.show_record(self._with_parties(self.detail.record))
 
     def hide_pane(self) -> None:
@@ -167,17 +171,34 @@ class SelectedRecord(QObject):
         topic = self._context.cluster.topics.get(record.topic)
         return _traced(record) if record.is_data and topic is not None and not topic.internal else None
 
-    def _filter_from(self, pane: RecordDetail) -> None:
-        pane.tree.can_filter = True
-        pane.tree.condition_chosen.connect(self.condition_chosen)
+    @property
+    def _query(self) -> RecordQuery | None:
+        return None if self._records.listing is None else self._records.listing.query
 
     def _clear_selection(self) -> None:
         self._is_fetching = False
         self._select(None)
+        self._select_second(None)
 
     def _on_selection_changed(self) -> None:
         ranges, row = self._table.selected_ranges(), self._table.currentIndex().row()
         self._select(self._records.number(row if any(row in row_range for row_range in ranges) else ranges[0].start) if ranges else None)
+        numbers = [self._records.number(row) for row in islice(chain(*ranges), 3)]
+        self._select_second(next(number for number in numbers if number != self._number) if len(numbers) == 2 else None)
+
+    def _select_second(self, number: int | None) -> None:
+        """Compare two records while exactly two are selected."""
+        listing = self._records.listing
+        self._second_number = number
+
+        def compare(query: RecordQuery, records: list[ListedRecord]) -> None:
+            if number == self._second_number:
+                self.pane.changes.set_also_selected(SourcedRecord(records[0], query))
+
+        if number is not None and listing is not None:
+            listing.ask("records", [number], then=partial(compare, listing.query))
+        elif self._pane is not None:
+            self._pane.changes.set_also_selected(None)
 
     def _select(self, number: int | None) -> None:
         if number != self._number:
@@ -251,11 +272,10 @@ class SelectedRecord(QObject):
 
     def _open_window(self, detail: Detail) -> None:
         parties = RecordParties(self._context)
-        pane = RecordDetail(dead_letter=DeadLetterFacts(self._context), parties=parties)
-        pane.tree.trace_requested.connect(partial(show_trace, self._context))
-        self._filter_from(pane)
+        pane = RecordDetail(self._context, parties)
+        pane.offer_filters(self.condition_chosen.emit)
         parties.show_record(self._with_parties(detail.record))
-        pane.show_record(detail)
+        pane.show_record(detail, self._query)
         window = FormDialog(self._context.window, pane.title.whole_text())
         window.body.addWidget(pane)
         window.resize(620, 600)

@@ -1,8 +1,7 @@
 """The card beside the steps: a record's fields, and what followed its delivery."""
 
 from collections.abc import Iterator
-from contextlib import suppress
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from PySide6.QtCore import QModelIndex
 from PySide6.QtWidgets import QFrame
@@ -11,8 +10,9 @@ from kafkalab.analysis.dead_letters import Origin
 from kafkalab.analysis.stepping.wording import elapsed_text, fact_text
 from kafkalab.analysis.telemetry.evidence import CodeLocation, RecordPosition
 from kafkalab.analysis.telemetry.stepping import Step, SteppedRecord
-from kafkalab.analysis.trace.results import TraceSubject
-from kafkalab.records.exact_json import JsonError, json_beginning, read_json
+from kafkalab.analysis.trace.results import TracedRecord, TraceSubject
+from kafkalab.records.reading.shown import Detail
+from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.stepping.controls import THROUGH
 from kafkalab.ui.features.stepping.rows import CELL_LENGTH_MAX, StepRow, title_of
 from kafkalab.ui.itemmodels.tables import Column, TableModel
@@ -20,20 +20,19 @@ from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.record_view.content import RecordContent
+from kafkalab.ui.shell.record_view.reading import read_record
 from kafkalab.ui.shell.services.open_source import open_source
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.trace import show_trace
-from kafkalab.ui.theme.tokens import DOCK_PADDING, ROW_HEIGHT
+from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, label
 from kafkalab.ui.widgets.boxes import hbox, vbox
 from kafkalab.ui.widgets.row_table import RowTable
 
-FIELD_ROWS_MAX: Final = 7
-"""How many fields are in sight without scrolling."""
-
 
 class Line(NamedTuple):
-    """A field, or a fact. Activating a line opens its ``location`` or ``record``."""
+    """A fact. Activating a line opens its ``location`` or ``record``."""
 
     lead: str
     text: str
@@ -58,10 +57,17 @@ class RecordCard(QFrame):
         self.skip_link.clicked.connect(self._skip)
         self.through_link = LinkLabel(tr("Step through its records…"))
         self.through_link.clicked.connect(context.registry[THROUGH].trigger)
-        self.fields = _lines_model(tr("Field"), tr("Value"), is_mono=True)
-        self._fields_table = _table(self.fields, tr("Fields"))
-        self.facts = _lines_model(tr("Time"), tr("Event"), is_mono=False)
-        self.facts_table = _table(self.facts, tr("After it was delivered"))
+        self.content = RecordContent(context)
+        self.content.column.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 4)
+        self.content.hide()
+        self._job: Job | None = None
+        self._problem = label("", "muted", wrap=True, selectable=True)
+        self._problem.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 8)
+        self._problem.hide()
+        self.facts = _facts_model()
+        self.facts_table = RowTable(self.facts, tr("After it was delivered"), role="panel", edge=DOCK_PADDING)
+        self.facts_table.horizontalHeader().hide()
+        self.facts.setParent(self.facts_table)
         self.facts_table.activated.connect(self._open)
         self._caption = label("", "dock")
         self._hint = label("", "muted", wrap=True)
@@ -69,24 +75,44 @@ class RecordCard(QFrame):
         head = hbox((self.title, 1), *links, margins=(DOCK_PADDING, 8, 8, 4), spacing=8)
         caption = hbox(self._caption, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4))
         hint = hbox(self._hint, margins=(DOCK_PADDING, 4, DOCK_PADDING, 8))
-        vbox(head, self._fields_table, hairline(), caption, (self.facts_table, 1), hint, on=self, margins=3, spacing=0)
+        vbox(head, (self.content, 3), self._problem, hairline(), caption, (self.facts_table, 2), hint, on=self, margins=3, spacing=0)
 
     def show_row(self, row: StepRow | None, application: Application | None) -> None:
         record = None if row is None else row.only_record
         step = None if row is None else row.step
-        self._record = record
+        if record != self._record:
+            self._record = record
+            self._read()
         self._group = "" if record is None else _group_reading(application, record.topic)
         self.title.set_text(tr("No record is selected") if row is None or row.record is None else title_of(row))
         self.show_link.setVisible(record is not None)
         self.trace_link.setVisible(record is not None)
         self.skip_link.setVisible(bool(self._group))
         self.through_link.setVisible(row is not None and row.has_failure and record is None)
-        self.fields.set_rows([] if record is None else list(enumerate(_fields_of(record))))
-        self._fields_table.setFixedHeight(min(self.fields.rowCount(), FIELD_ROWS_MAX) * ROW_HEIGHT + 6)
         self.facts.set_rows([] if step is None else list(enumerate(_facts_of(step))))
         self._caption.setText(_caption_of(record, step))
         has_output = application is not None and bool(application.tracked_runs)
         self._hint.setText("" if step is None else _hint(has_output=has_output))
+
+    def _read(self) -> None:
+        if self._job is not None:
+            self._job.cancel()
+        self._problem.hide()
+        if self._record is None:
+            self.content.hide()
+        else:
+            self._job = read_record(self._context, TracedRecord(*self._record.position), self, self._show_content, self._show_problem)
+
+    def _show_content(self, detail: Detail) -> None:
+        self.content.show_record(detail)
+        self.content.show()
+
+    def _show_problem(self, reason: str) -> None:
+        """A step remembers the start of a record's value, even after the record has been deleted."""
+        value = None if self._record is None else self._record.value
+        self._problem.setText(f"{reason}\n{(value or '')[:CELL_LENGTH_MAX]}")
+        self._problem.show()
+        self.content.hide()
 
     def _show_record(self) -> None:
         if self._record is not None:
@@ -108,39 +134,21 @@ class RecordCard(QFrame):
             show_records(self._context, *line.record)
 
 
-def _lines_model(lead: str, text: str, *, is_mono: bool) -> TableModel[tuple[int, Line]]:
+def _facts_model() -> TableModel[tuple[int, Line]]:
     def line_of(numbered: tuple[int, Line]) -> Line:
         _, line = numbered
         return line
 
     columns: list[Column[tuple[int, Line]]] = [
-        Column(lead, lambda row: line_of(row).lead, mono=not is_mono, tone=lambda _: Tone.MUTED, width=80),
-        Column(text, lambda row: line_of(row).text, mono=is_mono, tone=lambda row: line_of(row).tone, stretches=True),
+        Column(tr("Time"), lambda row: line_of(row).lead, mono=True, tone=lambda _: Tone.MUTED, width=80),
+        Column(tr("Event"), lambda row: line_of(row).text, tone=lambda row: line_of(row).tone, stretches=True),
     ]
     return TableModel(columns, lambda row: row, lambda _: None)
-
-
-def _table(model: TableModel[tuple[int, Line]], name: str) -> RowTable:
-    table = RowTable(model, name, role="panel", edge=DOCK_PADDING)
-    table.horizontalHeader().hide()
-    model.setParent(table)
-    return table
 
 
 def _group_reading(application: Application | None, topic: str) -> str:
     reads = () if application is None or application.summary is None else application.summary.reads
     return next((each.group for each in reads if each.topic == topic and each.group), "")
-
-
-def _fields_of(record: SteppedRecord) -> Iterator[Line]:
-    yield Line(tr("Key"), "∅ null" if record.key is None else record.key[:CELL_LENGTH_MAX])
-    data = None
-    with suppress(JsonError):
-        data = read_json(record.value or "")
-    if isinstance(data, dict) and data:
-        yield from (Line(name, json_beginning(value, CELL_LENGTH_MAX)) for name, value in data.items())
-    else:
-        yield Line(tr("Value"), "∅ null" if record.value is None else record.value[:CELL_LENGTH_MAX])
 
 
 def _facts_of(step: Step) -> Iterator[Line]:

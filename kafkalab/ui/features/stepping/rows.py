@@ -1,16 +1,20 @@
 """The rows of the Steps tab: the steps that were taken, a line at the gate, and the records that wait."""
 
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable, Sequence
+from functools import partial
 from typing import Final, NamedTuple
 
 from kafkalab.analysis.stepping.wording import has_failure, step_summary, waiting_text
 from kafkalab.analysis.telemetry.stepping import Step, SteppedRecord, Steps
+from kafkalab.analysis.trace.previews import PreviewField
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.theme.formats import format_count, format_offset
 
 CELL_LENGTH_MAX: Final = 200
+FieldsOf = Callable[[str, int, int], Sequence[PreviewField]]
+"""Returns the columns of the record with this topic, partition and offset."""
 
 
 class StepRow(NamedTuple):
@@ -56,11 +60,11 @@ def title_of(row: StepRow) -> str:
     return "" if row.record is None else place_text(row.record)
 
 
-def step_columns() -> list[Column[StepRow]]:
+def step_columns(fields_of: FieldsOf) -> list[Column[StepRow]]:
     return [
         Column(tr("Record"), _place, mono=True, tone=_place_tone, width=170),
         Column(tr("Key"), lambda row: "" if row.only_record is None else _cell(row.only_record.key), mono=True, tone=_tone, width=80),
-        Column(tr("Value"), _value, mono=True, tone=_tone, stretches=True),
+        Column(tr("Value"), partial(_value, fields_of), mono=True, tone=_tone, stretches=True),
         Column(tr("Until the next step"), _sequel, tone=lambda row: Tone.ERROR if row.has_failure else _tone(row), width=210),
     ]
 
@@ -83,12 +87,13 @@ def _place(row: StepRow) -> str:
     return f"{_mark(row)} {title_of(row)}"
 
 
-def _value(row: StepRow) -> str:
+def _value(fields_of: FieldsOf, row: StepRow) -> str:
     if row.record is None:
         return ""
     if row.only_record is None:
         return tr("up to {place}").format(place=place_text(row.record))
-    return _cell(row.record.value)
+    columns = "  ".join(f"{field.name}: {field.text}" for field in fields_of(*row.record.position))
+    return _cell(columns or row.record.value)
 
 
 def _mark(row: StepRow) -> str:

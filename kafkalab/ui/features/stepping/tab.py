@@ -16,6 +16,7 @@ from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.core.changes import Part
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.stage_view import StageView
+from kafkalab.ui.shell.record_view.column_cells import ColumnCells
 from kafkalab.ui.theme.fonts import MONO_FAMILY
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
@@ -76,8 +77,10 @@ class StepsTab(StageView):
         self._show(self._answer)
 
     def _build_table(self) -> None:
-        self.rows: TableModel[StepRow] = TableModel(step_columns(), lambda row: row.key, lambda _: None, self)
+        self._cells = ColumnCells(self._context, self)
+        self.rows: TableModel[StepRow] = TableModel(step_columns(self._cells.fields), lambda row: row.key, lambda _: None, self)
         self.table = RowTable(self.rows, tr("Steps"), role="panel", edge=DOCK_PADDING)
+        self._cells.changed.connect(self.table.viewport().update)
         self.table.horizontalHeader().setSectionsMovable(False)
         self.table.selectionModel().currentRowChanged.connect(self._show_selection)
 
@@ -119,6 +122,7 @@ class StepsTab(StageView):
             return
         if self._asked is not None and self._asked.name != application.shared_name:
             self._asked = None
+            self._cells.clear()
             self._answer = _Answer(Steps(""))
             with QSignalBlocker(self.break_before):
                 self.break_before.clear()

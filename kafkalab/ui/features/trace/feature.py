@@ -137,7 +137,7 @@ class _Feature:
         self._context.show_page(FLOW)
 
     def _resend(self, record: TracedRecord) -> None:
-        from kafkalab.ui.features.trace.pane import read_record
+        from kafkalab.ui.shell.record_view.reading import read_record
 
         context = self._context
         read_record(

@@ -1,6 +1,5 @@
 """The inspector's content for the record that is selected in a trace."""
 
-from collections.abc import Callable
 from typing import Final
 
 from PySide6.QtCore import QObject, QTimer
@@ -11,18 +10,17 @@ from kafkalab.analysis.telemetry.ledger import PRODUCER_KINDS
 from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.records.reading.shown import Detail
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.trace.picture import TracePicture
 from kafkalab.ui.itemmodels.inspected import Fact
 from kafkalab.ui.itemmodels.inspected_records import writer_fact
-from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.why import EntryOf
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.record_view.reading import read_record
 from kafkalab.ui.shell.services.log import show_log
 from kafkalab.ui.shell.services.record_parties import LinkedFacts
 from kafkalab.ui.shell.services.records import show_records
 from kafkalab.ui.shell.services.requests import Picked, requests_of_record, show_requests
-from kafkalab.ui.shell.services.trace import source_of_records
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import ElidedLabel, label
@@ -31,14 +29,6 @@ from kafkalab.ui.widgets.boxes import STRETCH, vbox
 PREVIEW_CHARACTERS: Final = 1_000
 PREVIEW_AFTER_MS: Final = 300
 """How long the inspector keeps showing the previous record while the next one is read."""
-
-
-def read_record(
-    context: WindowContext, record: TracedRecord, owner: QObject, use: Callable[[Detail], object], fail: Callable[[str], object]
-) -> Job:
-    """Read a whole record in the background."""
-    answer = RecordReader.of(context).call("trace_detail", source_of_records(context, [record]), record)
-    return context.jobs.start(lambda _: answer.result(), owner=owner, on_result=use, on_error=lambda error: fail(tr_message(str(error))))
 
 
 class _Preview(QWidget):

@@ -1,7 +1,7 @@
 """Draws the records of a trace and their readers next to a time axis. The ledger's ranges are unrelated, so they get no axis."""
 
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import accumulate, starmap, zip_longest
 from typing import Final, cast
 
@@ -9,6 +9,7 @@ from PySide6.QtCore import QPoint, QPointF, QRectF, QSizeF, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent, QMouseEvent, QPainter
 
 from kafkalab.analysis.trace.previews import PreviewField
+from kafkalab.analysis.trace.results import TracedRecord
 from kafkalab.ui.features.trace.axis import Axis
 from kafkalab.ui.features.trace.ledger_rows import ledger_table
 from kafkalab.ui.features.trace.preview import draw_preview
@@ -47,14 +48,18 @@ def _height(row: Row, following: Row | None) -> int:
 
 
 class TracePicture(ScrolledPicture):
-    """The arrow keys select a record, and Return opens it."""
+    """The arrow keys select a record, and Return opens it.
+
+    :param columns_of: returns the columns of a record that is on the screen.
+    """
 
     record_chosen = Signal()
     record_opened = Signal()
     menu_requested = Signal(QPoint)
 
-    def __init__(self, model: ClusterModel) -> None:
+    def __init__(self, model: ClusterModel, columns_of: Callable[[TracedRecord], Sequence[PreviewField]] = lambda record: ()) -> None:
         super().__init__(model, tr("Traced records"))
+        self._columns_of = columns_of
         self.rows: Sequence[Row] = ()
         self._index: int | None = None
         self._has_axis = True
@@ -83,13 +88,20 @@ class TracePicture(ScrolledPicture):
     def choose(self, index: int | None) -> None:
         """Select a record and scroll to it, or clear the selection."""
         self._index = index
-        self.setAccessibleDescription("" if index is None else self.rows[index].description)
+        self.setAccessibleDescription("" if index is None else self.shown_row(index).description)
         if index is not None:
             announce(self, self.accessibleDescription())
             top, bottom = (self._tops[index] - AXIS_HEIGHT) * self.scale, self._tops[index + 1] * self.scale
             self.down.setValue(round(min(max(self.down.value(), bottom - self.height()), top)))
         self.invalidate()
         self.record_chosen.emit()
+
+    def shown_row(self, index: int) -> Row:
+        """Return a row as it is drawn."""
+        row = self.rows[index]
+        if row.entry is not None:
+            return row
+        return row.with_columns(self._columns_of(row.record) if row.is_in_log else ())
 
     def facts(self) -> tuple[list[str], list[list[str]]]:
         return table_of(self.rows) if self._has_axis else ledger_table(self.rows)
@@ -107,7 +119,11 @@ class TracePicture(ScrolledPicture):
         rights = [self._words_left + text_width(shown.words, ui_font()) for shown in readers]
         for row in self.rows:
             title = text_width(row.record.topic, strong) + GAP + text_width(row.mark, ui_font())
-            rights += (LEFT + title, LEFT + text_width(row.place, small), READER_LEFT + text_width(row.no_readers, ui_font()))
+            rights += (
+                LEFT + title,
+                LEFT + text_width(row.with_columns(()).place, small),
+                READER_LEFT + text_width(row.no_readers, ui_font()),
+            )
         topics = max((text_width(row.record.topic, strong) for row in self.rows), default=0)
         self._preview_left = LEFT + min(topics, width * TITLE_SHARE_MAX) + 2 * GAP
         self._text_right = min(max(rights, default=0) + 2, text_max)
@@ -151,7 +167,7 @@ class TracePicture(ScrolledPicture):
 
     def _draw_row(self, painter: QPainter, index: int, width: float) -> None:
         theme = self.theme
-        row = self.rows[index]
+        row = self.shown_row(index)
         top = self._tops[index]
         band = QRectF(DOCK_PADDING, top, width - DOCK_PADDING, _band_height(row))
         if index == self._index:

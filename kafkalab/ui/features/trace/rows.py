@@ -19,11 +19,12 @@ from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.model.why import EntryOf
 from kafkalab.ui.shell.parts.page_head import Diagnosis, combine_diagnoses
 from kafkalab.ui.shell.services.flow import TracedPath
-from kafkalab.ui.theme.formats import format_bytes, format_clock_second, format_count, format_span
+from kafkalab.ui.theme.formats import format_bytes, format_clock, format_clock_second, format_count, format_span, short_name
 
 RESEND: Final = "trace.resend"
 BANNERS_MAX: Final = 20
 SHOWN_CHARACTERS: Final = 240
+KEY_CHARACTERS: Final = 40
 
 
 class Row(NamedTuple):
@@ -42,6 +43,7 @@ class Row(NamedTuple):
     """Whether this is one of the entry's records instead of the whole entry."""
     is_subject: bool = False
     """Whether this record is traced by its position."""
+    time: str = ""
 
     @property
     def key(self) -> tuple[object, ...]:
@@ -68,13 +70,24 @@ class Row(NamedTuple):
 
     @property
     def place(self) -> str:
-        """The partition, offset and writer."""
+        """The time, partition, offset and writer."""
         position = tr("partition {partition}, offsets {offset}") if len(self.span) > 1 else tr("partition {partition}, offset {offset}")
-        parts = [position.format(partition=self.record.partition, offset=self.offsets)]
+        parts = [self.time, position.format(partition=self.record.partition, offset=self.offsets)]
         parts.append(self.writer and tr("by {name}").format(name=self.writer))
         if self.entry is not None:
             parts += (self.entry.group and str(Link.group(self.entry.group)), format_clock_second(self.entry.step.at_ms))
         return " · ".join(filter(None, parts))
+
+    def with_columns(self, columns: Sequence[PreviewField]) -> Row:
+        """Add the record's time, and start its preview with the key and the topic's columns."""
+        key, timestamp_ms = self.record.key, self.record.timestamp_ms
+        first = [field for field in columns if field.text != key]
+        if key is not None:
+            whole_key = (field for field in self.preview if field.name == "key")
+            first.insert(0, next(whole_key, PreviewField("key", short_name(key, KEY_CHARACTERS))))
+        shown = set(map(_gist, first))
+        rest = [field for field in self.preview if _gist(field) not in shown and not field.name.startswith("key.")]
+        return self._replace(preview=(*first, *rest), time=format_clock(timestamp_ms) if timestamp_ms >= 0 else "")
 
     @property
     def content(self) -> str:
@@ -98,6 +111,11 @@ class Row(NamedTuple):
             matches = tr("Linked by dead-letter headers")
         lines = (record.topic, self.content, self.place, self.mark, _time(record.at_ms), matches, record.key, record.value)
         return "\n".join(filter(None, lines))
+
+
+def _gist(field: PreviewField) -> tuple[str, str]:
+    """Identify a field, although columns and previews shorten paths and quote strings differently."""
+    return field.name.rpartition(".")[2], field.text.strip('"')
 
 
 def _time(at_ms: float | None) -> str:

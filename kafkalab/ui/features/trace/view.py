@@ -17,6 +17,7 @@ from kafkalab.ui.features.trace.pane import ChosenRecord
 from kafkalab.ui.features.trace.picture import TracePicture
 from kafkalab.ui.features.trace.rows import dead_letter_banner, rows_of, summary
 from kafkalab.ui.features.trace.scope_link import ScopeLink
+from kafkalab.ui.features.trace.topic_counts import TopicCounts
 from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.itemmodels.traced_records import writer_link
 from kafkalab.ui.language import tr, tr_message, trn
@@ -29,6 +30,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Heading
 from kafkalab.ui.shell.parts.services import RecordsFocus
 from kafkalab.ui.shell.parts.stage_view import StageView
+from kafkalab.ui.shell.record_view.column_cells import ColumnCells
 from kafkalab.ui.shell.services.formats import formats_of
 from kafkalab.ui.shell.services.requests import REQUESTS
 from kafkalab.ui.shell.services.trace import TraceMenu, show_trace, trace_feed, trace_source, trace_title, why_no_trace
@@ -65,7 +67,12 @@ class TraceView(StageView):
         self._count = WHOLE_LEDGER
         self._ledger = LedgerRows(context, self)
         self.feed = trace_feed(context, self)
-        self.picture = self.exported_picture = TracePicture(context.cluster)
+        self.cells = ColumnCells(context, self)
+        self.picture = self.exported_picture = TracePicture(
+            context.cluster, lambda record: self.cells.fields(*record.position, record.leader_epoch)
+        )
+        self.cells.changed.connect(self.picture.invalidate)
+        self.counts = TopicCounts(self.picture)
         context.adopt(self.picture)
         self.chosen = ChosenRecord(context, self.picture)
         self.search = QLineEdit(placeholderText=tr("Key, ID or header value"), maxLength=VALUE_LENGTH_MAX)
@@ -91,7 +98,7 @@ class TraceView(StageView):
         self.suggestions, suggested = [LinkLabel("") for _ in range(LONGER_VALUES_MAX)], QWidget()
         vbox(*self.suggestions, on=suggested, margins=0)
         self.empty, self._results = EmptyState("", extra=suggested), QWidget()
-        vbox((self.picture.with_bars, 1), on=self._results, margins=0)
+        vbox(self.counts, (self.picture.with_bars, 1), on=self._results, margins=0, spacing=0)
         bar = hbox(
             self.search,
             self.field,
@@ -158,6 +165,7 @@ class TraceView(StageView):
         self.search.setCursorPosition(0)
         self.picture.down.setValue(0)
         self.feed.reset(searched)
+        self.cells.clear()
         self._resume()
 
     def reload(self) -> None:
@@ -251,6 +259,7 @@ class TraceView(StageView):
         else:
             rows = self._ledger.rows(self.count)
         self.picture.show_rows(rows)
+        self.counts.refresh()
         self.search.setEnabled(not why_no_trace(context))
         self._show_choice()
         self.chosen.refresh()

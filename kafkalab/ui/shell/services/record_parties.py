@@ -21,7 +21,7 @@ from kafkalab.ui.widgets.boxes import set_background
 
 SEARCH_DELAY_MS: Final = 400
 """How long a record must stay selected before the topics are searched for its dead letters."""
-HEIGHT_MAX: Final = 7 * ROW_HEIGHT
+HEIGHT_MAX: Final = 4 * ROW_HEIGHT
 
 
 class LinkedFacts(FactList):

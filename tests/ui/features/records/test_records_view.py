@@ -14,11 +14,11 @@ from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.records.reading.shown import TEXT_CHARACTERS
 from kafkalab.records.table.columns import TIME, VALUE
 from kafkalab.ui.bridge.record_reader import RecordReader
-from kafkalab.ui.features.records import detail
 from kafkalab.ui.features.records.model import FIRST_ROWS
 from kafkalab.ui.language import ENGLISH, use_language
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.parts.stage import CLUSTER, TOPIC
+from kafkalab.ui.shell.record_view import content
 from kafkalab.ui.shell.services.records import focus_of, show_records
 from tests.support.clients.sample_records import orders, produce
 from tests.support.window.clicks import click_in_sidebar
@@ -213,10 +213,10 @@ def test_huge_binary_and_null_values(live, view):
     assert select(live, view, 1).hex.isVisible()
     pane = select(live, view, 2)
     assert len(pane.text.toPlainText()) == TEXT_CHARACTERS and "first 20,000 characters" in pane.note.text()
-    pane.forms.button(detail.HEX).click()
+    pane.forms.button(content.HEX).click()
     pane.hex.verticalScrollBar().setValue(pane.hex.verticalScrollBar().maximum())
     assert pane.hex.lines()[-1][2].endswith("xend")
-    pane.forms.button(detail.TREE).click()
+    pane.forms.button(content.TREE).click()
     live.context.show_page(CLUSTER)
     assert not pane.isVisible()
 

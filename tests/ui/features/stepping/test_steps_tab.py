@@ -51,6 +51,11 @@ def test_the_buttons_deliver_the_records(live):
         QTest.keyClick(tab.table, Qt.Key.Key_F10)
         live.wait(lambda: waiting_offsets(tab) == [2, 3, 4, 5, 6])
         assert tab.current.step.record.offset == 1
+        content = tab.record.content
+        live.wait(lambda: content.isVisible() and content.detail.record.offset == 1)
+        live.wait(lambda: "quantity: 2" in tab.rows.index(0, 2).data())
+        live.window.resize(1366, 768)
+        QTest.qWait(500)
 
         tab.table.selectRow(next(place for place, row in enumerate(tab.rows.rows) if row.is_waiting and row.record.offset == 3))
         click(tab.run_button)

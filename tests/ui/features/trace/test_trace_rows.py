@@ -77,7 +77,7 @@ def test_the_selection_stays_on_its_record_and_in_view(qtbot):
     first = list(picture.regions)[1]
     QTest.mouseClick(picture, Qt.MouseButton.LeftButton, pos=first.rect.center().toPoint())
     chosen = picture.chosen
-    assert chosen.description == first.name
+    assert chosen.with_columns(()).description == first.name
     picture.show_rows(rows(*records))
     assert picture.chosen == chosen
     with qtbot.waitSignal(picture.record_chosen):
@@ -169,6 +169,6 @@ def test_a_number_in_a_preview_is_drawn_whole_or_not_at_all(qtbot, monkeypatch, 
     qtbot.addWidget(picture)
     picture.resize(width, 300)
     fields = TracedField("value", ("total",), LONG_NUMBER), TracedField("value", ("state",), "DECLINED")
-    picture.show_rows(rows(ORDER._replace(fields=fields)))
+    picture.show_rows(rows(ORDER._replace(key=None, fields=fields)))
     picture.grab()
     assert texts == expected
