@@ -9,13 +9,14 @@ from kafkalab.cluster.commands.cluster import ClusterCommands, ForwardedCommands
 from kafkalab.cluster.queries.joins import JoinQueries
 from kafkalab.cluster.queries.logs import LogQueries
 from kafkalab.cluster.queries.runs import RunQueries
+from kafkalab.cluster.queries.schemas import SchemaQueries
 from kafkalab.cluster.queries.state import StateQueries
 from kafkalab.cluster.queries.stepping import SteppingQueries
 from kafkalab.cluster.queries.traces import TraceQueries
 from kafkalab.cluster.query import Query, queries_of
 
 
-class ClusterInterface(StateQueries, LogQueries, RunQueries, SteppingQueries, ClusterCommands, JoinQueries, TraceQueries):
+class ClusterInterface(StateQueries, LogQueries, RunQueries, SteppingQueries, ClusterCommands, JoinQueries, TraceQueries, SchemaQueries):
     """The interface of a KafkaLab cluster, which may run in another process. All methods block, and raise :class:`HostError` on failure."""
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.analysis.telemetry.applications import LedgerUpdate
 from kafkalab.client.login import ADMIN
 from kafkalab.client.security import ClusterAccess
-from kafkalab.cluster.errors import HostError
+from kafkalab.cluster.errors import HostError, InvalidArgument
 from kafkalab.cluster.local.resizing import ResizableCluster
 from kafkalab.cluster.nodes.node_supervisor import seconds_left
 from kafkalab.cluster.nodes.runner import RunnerFactory
@@ -18,6 +18,7 @@ from kafkalab.cluster.options import ClusterOptions
 from kafkalab.cluster.plan.layout import (
     ClusterPlan,
 )
+from kafkalab.cluster.queries.schemas import RegisteredSchema
 from kafkalab.cluster.queries.state import READY_TIMEOUT_S as READY_TIMEOUT_S
 from kafkalab.common.endpoints import ListenerReach
 from kafkalab.common.known_secrets import KnownSecrets
@@ -27,7 +28,7 @@ from kafkalab.engine.telemetry.rules import Rule
 from kafkalab.lab.control.service import ControlService
 from kafkalab.lab.control.startup import start_serving
 from kafkalab.records.streams.query import StoreQueries
-from kafkalab.registry.service import RegistryCluster, RegistryService
+from kafkalab.registry.service import STORE_TIMEOUT_S, RegistryCluster, RegistryService
 
 if TYPE_CHECKING:
     from kafkalab.analysis.joins.inputs import JoinClues
@@ -42,6 +43,7 @@ if TYPE_CHECKING:
 
 STEPPING_READ_S: Final = 1.0
 """How long to retry a partition whose records wait for a step. The other partitions go on without it."""
+_REGISTRY_OFF: Final = translatable("The schema registry is off. Pass schema_registry=True, or call start_schema_registry().")
 
 
 class LocalCluster(ResizableCluster, StoreQueries):
@@ -100,7 +102,7 @@ class LocalCluster(ResizableCluster, StoreQueries):
         :raises HostError: if the registry is disabled.
         """
         if not self.schema_registry_url:
-            raise HostError(translatable("The schema registry is off. Pass schema_registry=True, or call start_schema_registry()."))
+            raise HostError(_REGISTRY_OFF)
         config = {"url": self.schema_registry_url}
         if passwords := self._own_registry().cluster.passwords:
             config["basic.auth.user.info"] = f"{ADMIN}:{passwords[ADMIN]}"
@@ -113,6 +115,22 @@ class LocalCluster(ResizableCluster, StoreQueries):
             return None
         user, _, password = self.schema_registry_config().get("basic.auth.user.info", "").partition(":")
         return RegistryAddress(self.schema_registry_url, user, password, self.cluster_id)
+
+    def _register_schema(self, subject: str, schema: str, schema_type: str | None) -> RegisteredSchema:
+        from kafkalab.records.formats import FormatError
+        from kafkalab.records.formats.registry import SchemaRegistry
+        from kafkalab.registry.schemas.recognizing import schema_type_of
+
+        if (address := self._registry_address()) is None:
+            raise HostError(_REGISTRY_OFF)
+        if not subject:
+            raise InvalidArgument(translatable("Enter a subject. For the values of a topic, it is TOPIC-value."))
+        schema_type = (schema_type or schema_type_of(schema).value).upper()
+        try:
+            entry = SchemaRegistry(address, STORE_TIMEOUT_S).register(subject, schema, schema_type)
+        except FormatError as error:
+            raise HostError(*error.args) from None
+        return RegisteredSchema(entry["subject"], entry["version"], entry["id"], schema_type)
 
     def _prepare_services(self, cluster: ClusterPlan) -> None:
         self._prepare_registry(cluster)

@@ -1,6 +1,7 @@
 """The errors that the registry returns to its clients."""
 
 from enum import IntEnum
+from typing import Final
 
 
 class Code(IntEnum):
@@ -39,3 +40,7 @@ class RegistryError(Exception):
     def status(self) -> int:
         """The HTTP status."""
         return int(str(self.code)[:3])
+
+
+REJECTIONS: Final = (Code.INCOMPATIBLE, Code.INVALID_SCHEMA, Code.SCHEMA_TOO_LARGE, Code.NOT_PERMITTED)
+"""The errors that a registration gets because of its schema."""

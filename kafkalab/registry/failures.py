@@ -13,7 +13,13 @@ from urllib.parse import unquote
 from starlette.requests import Request
 
 from kafkalab.analysis.findings.recent import Recent
-from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
+from kafkalab.analysis.telemetry.schema_failures import (
+    RegistryOptionIgnored,
+    SchemaAccepted,
+    SchemaNotFound,
+    SchemaRejected,
+    SchemaTolerated,
+)
 from kafkalab.common.texts import joined
 from kafkalab.engine.server.applications.finder import PROCESS_FINDER, FoundProcess, Miss
 from kafkalab.engine.server.applications.identification import HOLD_S
@@ -22,8 +28,8 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.identity import NAME_LENGTH_MAX, ClientIdentity, Declaration, fallback_name, is_built_in
 from kafkalab.records.formats.schema import brief
-from kafkalab.registry.errors import Code, RegistryError
-from kafkalab.registry.notices import Notice, Tolerated
+from kafkalab.registry.errors import REJECTIONS, Code, RegistryError
+from kafkalab.registry.notices import Accepted, Notice, Tolerated
 from kafkalab.registry.subjects import IncompatibleSchema
 
 WINDOW_S: Final = 30.0
@@ -32,7 +38,6 @@ REPORTS_MAX: Final = 20
 repeats its failed request for every record.
 """
 PROBLEMS_MAX: Final = 3
-_REJECTIONS: Final = (Code.INCOMPATIBLE, Code.INVALID_SCHEMA, Code.SCHEMA_TOO_LARGE, Code.NOT_PERMITTED)
 _REGISTRATION: Final = re.compile(r"POST /+subjects/([^/]+)/versions/*")
 _LOOKUP: Final = re.compile(r"GET /+schemas/(?:ids|guids)/([0-9a-fA-F-]{1,36})(?:/schema)?/*")
 
@@ -53,10 +58,10 @@ class FailureReporter:
         """Emit a telemetry event if a schema was rejected or not found. Call this before sending the response, because the client may exit
         as soon as it receives the error.
         """
-        if is_built_in(name := _software_name(request)) and not Declaration.of(name).application:
+        if _is_own(request):
             return
         line, now_ms = f"{request.method} {request.scope['raw_path'].decode('latin-1')}", time.time() * 1000
-        if error.code in _REJECTIONS and (match := _REGISTRATION.fullmatch(line)):
+        if error.code in REJECTIONS and (match := _REGISTRATION.fullmatch(line)):
             subject = unquote(match[1])[:NAME_LENGTH_MAX]
             if self._is_within_limit(error.code, subject):
                 direction, detail = _explain(error)
@@ -67,9 +72,14 @@ class FailureReporter:
                 self._emit(request, partial(SchemaNotFound, at_ms=now_ms, node_id=-1, subject=subject, schema_id=match[1].lower()))
 
     def report_notice(self, request: Request, notice: Notice) -> None:
-        """Emit a telemetry event for a request that Confluent's registry would have handled differently."""
+        """Emit a telemetry event for a notice."""
         subject, now_ms = notice.subject[:NAME_LENGTH_MAX], time.time() * 1000
-        if self._is_within_limit(HTTPStatus.OK, subject):
+        if isinstance(notice, Accepted):
+            if notice.is_for_all:
+                self._hub.emit(SchemaAccepted(at_ms=now_ms, node_id=-1, application="", instance="", subject=subject))
+            elif not _is_own(request) and self._is_within_limit(HTTPStatus.ACCEPTED, subject):
+                self._emit(request, partial(SchemaAccepted, at_ms=now_ms, node_id=-1, subject=subject))
+        elif self._is_within_limit(HTTPStatus.OK, subject):
             if isinstance(notice, Tolerated):
                 self._emit(request, partial(SchemaTolerated, at_ms=now_ms, node_id=-1, subject=subject, detail=notice.reason))
             else:
@@ -104,6 +114,11 @@ class FailureReporter:
         else:
             PROCESS_FINDER.find(socket, self._names_dir, emit)
             emitted.wait(HOLD_S)
+
+
+def _is_own(request: Request) -> bool:
+    name = _software_name(request)
+    return is_built_in(name) and not Declaration.of(name).application
 
 
 def _software_name(request: Request) -> str:

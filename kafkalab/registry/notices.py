@@ -1,4 +1,6 @@
-"""What the registry tells the user about a request that it accepts, but that Confluent's registry would handle differently."""
+"""What the registry tells the user about a request that it accepts: that Confluent's registry would handle it differently, or that it
+ends a rejection.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
@@ -26,7 +28,15 @@ class Ignored(NamedTuple):
     name: str
 
 
-Notice = Tolerated | Ignored
+class Accepted(NamedTuple):
+    """A subject has had a schema rejected, and the client that sent this request now has one that is registered."""
+
+    subject: str
+    is_for_all: bool = False
+    """Whether the rejected schema itself would now be accepted, which ends the problem for every client."""
+
+
+Notice = Tolerated | Ignored | Accepted
 
 
 def ignored_parameters(query: Mapping[str, str]) -> Iterator[str]:

@@ -5,12 +5,15 @@ from http import HTTPStatus
 from typing import Any, Final, Protocol
 from urllib.parse import unquote_to_bytes
 
+import msgspec
+
 from kafkalab.registry import settings, subjects
 from kafkalab.registry.config import Config
 from kafkalab.registry.entries import LATEST, Json, Version
-from kafkalab.registry.errors import Code, RegistryError
-from kafkalab.registry.notices import Ignored, Notice, ignored_configs, ignored_fields, ignored_parameters
+from kafkalab.registry.errors import REJECTIONS, Code, RegistryError
+from kafkalab.registry.notices import Accepted, Ignored, Notice, ignored_configs, ignored_fields, ignored_parameters
 from kafkalab.registry.parsing import parse
+from kafkalab.registry.rejections import Rejections
 from kafkalab.registry.request import Request, parse_integer
 from kafkalab.registry.schemas import SchemaType
 from kafkalab.registry.state import DEFAULT_CONTEXT
@@ -42,6 +45,7 @@ class RestApi:
     def __init__(self, store: Store, cluster_id: str) -> None:
         self._store = store
         self._cluster_id = cluster_id
+        self._rejections = Rejections()
 
     def handle(
         self, method: str, raw_path: bytes, query: Query, body: bytes, notify: Callable[[Notice], object] = lambda notice: None
@@ -68,7 +72,10 @@ class RestApi:
                     values["subject"] = self._store.read().target_of(values["subject"])
                 request = Request(values, query.multi_items(), body, notify)
                 _note_ignored(request, ignored_parameters(request.query))
-                return handler(self, request)
+                response = handler(self, request)
+                if method in ("PUT", "DELETE") or handler is RestApi._register:
+                    self._note_acceptable(request)
+                return response
         # Recent serializers first request /associations. When they receive this 404 response, they fall back to the subject TOPIC-key or
         # TOPIC-value.
         raise RegistryError(HTTPStatus.NOT_FOUND, "HTTP 404 Not Found")
@@ -127,6 +134,7 @@ class RestApi:
     def _look_up(self, request: Request) -> Json:
         state, normalize = self._store.read(), self._normalizes(request)
         version = subjects.look_up(state, request.subject, request.content, normalize=normalize, deleted=request.flag("deleted"))
+        self._note_accepted(request)
         return self._describe(request, version)
 
     @_route("GET", "/subjects/{subject}/metadata")
@@ -149,16 +157,23 @@ class RestApi:
 
     @_route("POST", "/subjects/{subject}/versions")
     def _register(self, request: Request) -> Json:
-        version = subjects.register(
-            self._store,
-            request.subject,
-            request.content,
-            normalize=self._normalizes(request),
-            schema_id=request.number("id"),
-            number=request.number("version"),
-            guid=request.guid,
-            notify=request.notify,
-        )
+        content = request.content
+        try:
+            version = subjects.register(
+                self._store,
+                request.subject,
+                content,
+                normalize=self._normalizes(request),
+                schema_id=request.number("id"),
+                number=request.number("version"),
+                guid=request.guid,
+                notify=request.notify,
+            )
+        except RegistryError as error:
+            if error.code in REJECTIONS:
+                self._rejections.add(request.subject, content)
+            raise
+        self._note_accepted(request)
         _note_ignored(request, ignored_fields(request.json))
         return self._describe(request, version)
 
@@ -235,6 +250,12 @@ class RestApi:
     def _get_root(self, request: Request) -> Json:
         return {}
 
+    @_route("GET", "/kafkalab/rejected/{subject}")
+    def _get_rejected(self, request: Request) -> Json:
+        if (content := self._rejections.get(request.subject)) is None:
+            raise RegistryError(Code.SCHEMA_NOT_FOUND, f"No schema was rejected for subject '{request.subject}'.")
+        return dict(msgspec.to_builtins(content))
+
     @_route("GET", "/contexts")
     def _list_contexts(self, request: Request) -> list[str]:
         return request.page(["."] if ".".startswith(request.query.get("contextPrefix", "")) else [])
@@ -273,6 +294,15 @@ class RestApi:
 
     def _version(self, request: Request) -> Version:
         return self._store.read().version(request.subject, request.version, deleted=request.flag("deleted"))
+
+    def _note_accepted(self, request: Request) -> None:
+        if self._rejections.get(request.subject) is not None:
+            request.notify(Accepted(request.subject))
+
+    def _note_acceptable(self, request: Request) -> None:
+        if (state := self._store.loaded) is not None:
+            for subject in self._rejections.take_acceptable(state):
+                request.notify(Accepted(subject, is_for_all=True))
 
     def _normalizes(self, request: Request) -> bool:
         return request.flag("normalize") or Config.of(self._store.read().config(request.subject)).normalize

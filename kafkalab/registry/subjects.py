@@ -87,10 +87,7 @@ def register(
         tolerated = ""
         if not is_import:
             content = _completed(state, subject, content)
-            if problems := incompatibilities(
-                state, subject, _completed(state, subject, given), state.versions(subject), normalize=normalize
-            ):
-                raise IncompatibleSchema(subject, state.config(subject)[LEVEL_FIELD], problems)
+            _check_compatible(state, subject, given, normalize=normalize)
             if Config.of(state.config(subject)).validate_new_schemas is None:
                 tolerated = violation(state, given)
         assigned_id = _assign_id(state, content, schema_id)
@@ -102,6 +99,22 @@ def register(
     if tolerated:
         notify(Tolerated(subject, tolerated))
     return version
+
+
+def check_registrable(state: State, subject: str, given: Content, *, normalize: bool) -> None:
+    """Check that a client could register a schema now."""
+    check_subject(subject)
+    given = pin_references(state, given, deleted=False)
+    if find(state, state.versions(subject), canonicalize(state, given, normalize=normalize), normalize=normalize) is not None:
+        return
+    if state.mode(subject) != "READWRITE":
+        raise RegistryError(Code.NOT_PERMITTED, f"Subject '{subject}' is not in READWRITE mode.")
+    _check_compatible(state, subject, given, normalize=normalize)
+
+
+def _check_compatible(state: State, subject: str, given: Content, *, normalize: bool) -> None:
+    if problems := incompatibilities(state, subject, _completed(state, subject, given), state.versions(subject), normalize=normalize):
+        raise IncompatibleSchema(subject, state.config(subject)[LEVEL_FIELD], problems)
 
 
 def look_up(state: State, subject: str, given: Content, *, normalize: bool, deleted: bool) -> Version:

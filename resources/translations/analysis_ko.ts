@@ -4702,6 +4702,14 @@
       <translation>{client}: {subject}의 스키마 거부됨</translation>
     </message>
     <message>
+      <source>The rejected schema for {subject} is now allowed</source>
+      <translation>{subject}에서 거부됐던 스키마가 이제 허용됩니다</translation>
+    </message>
+    <message>
+      <source>{client}: schema accepted for {subject}</source>
+      <translation>{client}: {subject}의 스키마가 수락됨</translation>
+    </message>
+    <message>
       <source>{client}: unknown schema ID {id}</source>
       <translation>{client}: 알 수 없는 스키마 ID {id}</translation>
     </message>

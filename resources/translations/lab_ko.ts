@@ -31,6 +31,10 @@
       <translation>스키마 레지스트리가 꺼져 있습니다. schema_registry=True를 전달하거나 start_schema_registry()를 호출하세요.</translation>
     </message>
     <message>
+      <source>Enter a subject. For the values of a topic, it is TOPIC-value.</source>
+      <translation>서브젝트를 입력하세요. 토픽의 값에 쓰는 서브젝트는 TOPIC-value입니다.</translation>
+    </message>
+    <message>
       <source>The cluster is stopping.</source>
       <translation>클러스터가 중지되는 중입니다.</translation>
     </message>

@@ -4447,6 +4447,10 @@
       <translation>키 비교…</translation>
     </message>
     <message>
+      <source>Open the schema</source>
+      <translation>스키마 열기</translation>
+    </message>
+    <message>
       <source>Show subject</source>
       <translation>서브젝트 보기</translation>
     </message>

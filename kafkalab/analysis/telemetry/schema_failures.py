@@ -19,6 +19,16 @@ class SchemaRejected(Event):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class SchemaAccepted(Event):
+    """The cause of an earlier :class:`SchemaRejected` has ended."""
+
+    application: str
+    """The client that now has a registered schema. Empty if the rejected schema itself would now be accepted."""
+    instance: str
+    subject: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class SchemaNotFound(Event):
     """A client requested a schema by an id or GUID that the registry does not have."""
 

@@ -3,7 +3,13 @@
 import logging
 from typing import Final
 
-from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
+from kafkalab.analysis.telemetry.schema_failures import (
+    RegistryOptionIgnored,
+    SchemaAccepted,
+    SchemaNotFound,
+    SchemaRejected,
+    SchemaTolerated,
+)
 from kafkalab.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
@@ -64,6 +70,12 @@ def _schema_rejected(event: SchemaRejected, say: Voice) -> Words:
     return Words(text.format(client=say.client(event.application), subject=event.subject), say.message(event.detail))
 
 
+def _schema_accepted(event: SchemaAccepted, say: Voice) -> Words:
+    if not event.application:
+        return Words(say.tr("The rejected schema for {subject} is now allowed").format(subject=event.subject))
+    return Words(say.tr("{client}: schema accepted for {subject}").format(client=say.client(event.application), subject=event.subject))
+
+
 def _schema_not_found(event: SchemaNotFound, say: Voice) -> Words:
     return Words(say.tr("{client}: unknown schema ID {id}").format(client=say.client(event.application), id=event.schema_id), event.subject)
 
@@ -80,6 +92,7 @@ def _registry_option_ignored(event: RegistryOptionIgnored, say: Voice) -> Words:
 
 WORDINGS: Final[Wordings] = {
     SchemaRejected: Wording(_schema_rejected),
+    SchemaAccepted: Wording(_schema_accepted, logging.INFO),
     SchemaNotFound: Wording(_schema_not_found),
     SchemaTolerated: Wording(_schema_tolerated, logging.WARNING),
     RegistryOptionIgnored: Wording(_registry_option_ignored, logging.WARNING),

@@ -39,7 +39,7 @@ _NAMES: Final = {
         add-broker remove-broker alter-brokers set-rack add-controller remove-controller elect-leaders reassign propose-plan
         move-replicas throttle-moves cancel-moves upgrade migrate-to-kraft roll-back-migration""",
     "ACLs": "add-acl remove-acl",
-    "Schema registry": "schema-registry start-schema-registry stop-schema-registry",
+    "Schema registry": "schema-registry register-schema start-schema-registry stop-schema-registry",
     "Kafka Streams and Kafka Connect": """
         stores compare-keys start-streams-demo start-word-count start-connect create-connector java-programs java-log stop-java
         kill-java restart-java remove-java""",

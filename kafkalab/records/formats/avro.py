@@ -16,7 +16,17 @@ from kafkalab.records.formats.avro_types import VALUE_CHARACTERS, AvroRecord, Av
 from kafkalab.records.formats.base import FormatError
 from kafkalab.records.formats.picking import MISMATCH, UNREAD, PayloadPicker, Wanted, pick_nothing
 from kafkalab.records.formats.plain import parse_json
-from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Reading, Schema, brief, file_text, invalid_schema, no_example
+from kafkalab.records.formats.schema import (
+    SCHEMA_BYTES_MAX,
+    Reading,
+    Schema,
+    brief,
+    file_text,
+    invalid_schema,
+    listed_under,
+    no_example,
+    without_comments,
+)
 
 FOLDERS_MAX: Final = 500
 FILES_MAX: Final = 2000
@@ -70,6 +80,11 @@ class AvroSchema(Schema):
 
     def may_define(self, symbol: str) -> bool:
         return any(f'"{symbol}"' in text for text in chain([self._text], self._others()))
+
+    def enums(self) -> Iterator[list[str]]:
+        for text in chain([self._text], self._others()):
+            with suppress(FormatError):
+                yield from listed_under("symbols", parse_json(without_comments(text)))
 
     def read_many(self, payload: bytes, count: int) -> list[Any]:
         """Decode records that are stored back to back, as they are in a block of an Avro container file."""

@@ -18,7 +18,7 @@ from kafkalab.records.formats.json_examples import examples_of
 from kafkalab.records.formats.json_picking import json_picker
 from kafkalab.records.formats.picking import PayloadPicker, Wanted
 from kafkalab.records.formats.plain import JSON, TEXT, parse_json
-from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, no_example, without_comments
+from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, invalid_schema, listed_under, no_example, without_comments
 
 CHECK_S: Final = 0.5
 CHECK_AFTER_TIMEOUT_S: Final = 0.05
@@ -71,6 +71,9 @@ class JsonSchema(Schema):
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         self._check(parse_json(text, allow_nan=False), CHECK_S + WRITING_S_PER_CHARACTER * len(text))
         return TEXT.encode(text)
+
+    def enums(self) -> Iterator[list[str]]:
+        return listed_under("enum", self.documents.root)
 
     def example(self, message: str) -> Any:
         for is_full in (True, False):

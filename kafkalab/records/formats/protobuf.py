@@ -139,6 +139,12 @@ class ProtobufSchema(Schema):
     def may_define(self, symbol: str) -> bool:
         return any(symbol.encode() in file.SerializeToString() for file in self._pool.files)
 
+    def enums(self) -> Iterator[list[str]]:
+        scopes = [(file.enum_type, file.message_type) for file in self._pool.files]
+        for enums, messages in scopes:
+            scopes += ((message.enum_type, message.nested_type) for message in messages)
+            yield from ([value.name for value in enum.value] for enum in enums)
+
     def write(self, text: str, message: str, *, is_framed: bool) -> bytes:
         built = self._new(message)
         try:
@@ -338,16 +344,19 @@ def _split_indexes(payload: bytes) -> tuple[tuple[int, ...], bytes]:
 
 
 def _fill(root: Any) -> None:
-    """Fill an example message with default values. Every non-repeated field is set, except that a oneof gets only its first field. Outer
+    """Fill an example message with default values. Every field but a map is set, except that a oneof gets only its first field. Outer
     messages are filled before nested messages.
     """
     waiting, count = deque([(root, 0)]), 0
     while waiting:
         message, depth = waiting.popleft()
         for field in message.DESCRIPTOR.fields:
-            if is_repeated(field) or (field.containing_oneof and message.WhichOneof(field.containing_oneof.name)):
+            is_map = field.message_type is not None and field.message_type.GetOptions().map_entry
+            if is_map or (field.containing_oneof and message.WhichOneof(field.containing_oneof.name)):
                 continue
-            if field.message_type is None:
+            if field.message_type is None and is_repeated(field):
+                getattr(message, field.name).append(_first_value(field))
+            elif field.message_type is None:
                 setattr(message, field.name, field.default_value)
             elif is_required(field) or (
                 depth < _EXAMPLE_DEPTH_MAX and count < EXAMPLE_FIELDS_MAX and field.message_type is not message.DESCRIPTOR
@@ -355,5 +364,13 @@ def _fill(root: Any) -> None:
                 count += 1 + len(field.message_type.fields)
                 if depth > DEPTH_MAX // 2 or count > 10 * EXAMPLE_FIELDS_MAX:
                     raise no_example()
-                getattr(message, field.name).SetInParent()
-                waiting.append((getattr(message, field.name), depth + 1))
+                child = getattr(message, field.name).add() if is_repeated(field) else getattr(message, field.name)
+                child.SetInParent()
+                waiting.append((child, depth + 1))
+
+
+def _first_value(field: Any) -> object:
+    """Return the value for the one element of a repeated field, which has no default."""
+    if field.enum_type is not None:
+        return field.enum_type.values[0].number
+    return {field.TYPE_STRING: "", field.TYPE_BYTES: b"", field.TYPE_BOOL: False}.get(field.type, 0)

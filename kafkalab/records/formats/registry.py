@@ -8,6 +8,7 @@ import ssl
 import threading
 import time
 from collections import deque
+from collections.abc import Sequence
 from contextlib import closing
 from functools import lru_cache
 from http import HTTPStatus
@@ -135,9 +136,31 @@ class SchemaRegistry:
         except KeyError, TypeError:
             raise self._no_registry() from None
 
-    def register(self, subject: str, avro_schema: str) -> None:
-        """Add a version to a subject, unless it already has this schema."""
-        self.request("POST", f"/subjects/{_quoted(subject)}/versions", {"schema": avro_schema})
+    def referenced_texts(self, subject: str, references: Sequence[object]) -> dict[str, str]:
+        """Fetch the text of each schema that a new schema of a subject references, directly or not, keyed by name."""
+        try:
+            return self._references({"references": references}, _context(subject))
+        except KeyError, TypeError:
+            raise self._no_registry() from None
+
+    def register(self, subject: str, schema: str, schema_type: str = "AVRO", references: Sequence[object] = ()) -> dict[str, Any]:
+        """Add a version to a subject, unless it already has this schema. Return the registry's response.
+
+        :raises FormatError: if the schema is rejected. The message is the registry's own.
+        """
+        body = {"schema": schema, "schemaType": schema_type, "references": references}
+        try:
+            return dict(self._call("POST", f"/subjects/{_quoted(subject)}/versions", body))
+        except HTTPError as error:
+            raise FormatError(brief(error.reason, 1000)) from None
+
+    def version_of(self, subject: str, schema: str, schema_type: str, references: Sequence[object]) -> int | None:
+        """Return the number of the subject's version that has this schema, if any."""
+        found = self.request(
+            "POST", f"/subjects/{_quoted(subject)}", {"schema": schema, "schemaType": schema_type, "references": references}
+        )
+        version = found.get("version") if isinstance(found, dict) else None
+        return version if isinstance(version, int) else None
 
     def request(self, method: str, path: str, body: object = None) -> Any:
         """Send an arbitrary request to the registry. Return the parsed response, or None for status 404.

@@ -2,6 +2,7 @@
 
 import re
 from abc import ABC, abstractmethod
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, ClassVar, Final, NamedTuple
 
@@ -62,8 +63,24 @@ class Schema(ABC):
         """Whether the schema may have an enum symbol of this name. Records store only the symbol's number."""
         return False
 
+    @abstractmethod
+    def enums(self) -> Iterator[Sequence[str]]:
+        """Yield the symbols of each enum."""
+
     def example_text(self, message: str) -> str:
         return write_json(self.example(message), indent=2)
+
+
+def listed_under(keyword: str, document: Any) -> Iterator[list[str]]:
+    """Yield the strings of each array that has this name, anywhere in a JSON document."""
+    waiting = [document]
+    for data in waiting:
+        if isinstance(data, dict):
+            waiting += data.values()
+            if isinstance(listed := data.get(keyword), list):
+                yield [member for member in listed if isinstance(member, str)]
+        elif isinstance(data, list):
+            waiting += data
 
 
 def schema_id_of(content: bytes) -> int | None:

@@ -9,6 +9,7 @@ from confluent_kafka.schema_registry import Schema, SchemaRegistryClient
 from confluent_kafka.schema_registry.error import SchemaRegistryError
 
 from kafkalab import Lab
+from kafkalab.analysis.findings.diagnoses.schemas import RejectedSchema
 from kafkalab.records.formats import FormatError, RegistryAddress
 from kafkalab.records.formats.registry import SchemaRegistry
 from tests.support.waiting import WAIT_S, wait_for
@@ -112,3 +113,27 @@ def test_a_rejected_schema_is_reported_before_any_kafka_client_connects():
         with pytest.raises(SchemaRegistryError):
             registry.register_schema("orders-value", order(price="int"))
         assert [finding.kind for finding in lab.findings()] == ["rejected-schema"]
+
+
+@pytest.mark.parametrize("remedy", ["fix", "rollback", "level", "delete"])
+def test_a_rejected_schema_is_reported_until_its_cause_has_ended(lab, registry, monkeypatch, remedy):
+    def is_active():
+        return any(finding.subject == subject and not finding.is_resolved for finding in lab.findings())
+
+    monkeypatch.setattr(RejectedSchema, "lasts_ms", 1)
+    subject = f"{remedy}-value"
+    lab.register_schema(subject, order(price="double").schema_str)
+    with pytest.raises(SchemaRegistryError):
+        registry.register_schema(subject, order(price="int"))
+    assert is_active()
+    registry.set_compatibility(subject, "FULL")
+    lab.register_schema(subject, order(price="double").schema_str)
+    assert is_active()
+    if remedy == "level":
+        registry.set_compatibility(subject, "NONE")
+    elif remedy == "delete":
+        registry.delete_subject(subject)
+    else:
+        registry.set_compatibility(subject, "BACKWARD")
+        registry.register_schema(subject, order() if remedy == "fix" else order(price="double"))
+    assert not is_active()

@@ -11,8 +11,14 @@ from kafkalab.analysis.findings.recent import Recent
 from kafkalab.analysis.findings.sampling import Seen
 from kafkalab.analysis.findings.view import ClusterMirror
 from kafkalab.analysis.schema_ids import PARTS, Part, schema_id_in, subject_of
-from kafkalab.analysis.telemetry.findings import RequestId
-from kafkalab.analysis.telemetry.schema_failures import RegistryOptionIgnored, SchemaNotFound, SchemaRejected, SchemaTolerated
+from kafkalab.analysis.telemetry.findings import Finding, RequestId
+from kafkalab.analysis.telemetry.schema_failures import (
+    RegistryOptionIgnored,
+    SchemaAccepted,
+    SchemaNotFound,
+    SchemaRejected,
+    SchemaTolerated,
+)
 from kafkalab.common.texts import joined, translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record
@@ -53,7 +59,9 @@ def _is_exempt(topic: str, record: Record) -> bool:
     return any(name.startswith(_EXEMPT_HEADERS) for name, _ in record.headers) or dead_letter_of(topic, record.headers) is not None
 
 
-def _requester(cluster: ClusterMirror, event: SchemaRejected | SchemaNotFound | SchemaTolerated | RegistryOptionIgnored) -> Client:
+def _requester(
+    cluster: ClusterMirror, event: SchemaRejected | SchemaAccepted | SchemaNotFound | SchemaTolerated | RegistryOptionIgnored
+) -> Client:
     """Return the client that sent a schema registry request. To find the client's name, look for Kafka connections from the same process or
     host.
     """
@@ -67,16 +75,31 @@ def _topic_of(cluster: ClusterMirror, subject: str) -> str:
 
 
 class RejectedSchema(ClientDiagnosis):
-    """Reports a schema that the registry rejected."""
+    """Reports a schema that the registry rejected, until it would be accepted or its client uses one that is registered."""
 
     kind = "rejected-schema"
     lesson = "schemas"
     title = translatable("Schema rejected")
     advice = translatable("No record can be serialized with this schema until it is registered. Fix the reported problem and try again.")
-    events = (SchemaRejected,)
+    events = (SchemaRejected, SchemaAccepted)
+
+    def still_holds(self, finding: Finding) -> bool:
+        return self.cluster.schemas is not None
 
     def on_event(self, event: Event) -> None:
-        assert isinstance(event, SchemaRejected)
+        if isinstance(event, SchemaAccepted):
+            self._resolve_accepted(event)
+        elif isinstance(event, SchemaRejected):
+            self._report_rejected(event)
+
+    def _resolve_accepted(self, event: SchemaAccepted) -> None:
+        # The client may have had no Kafka connection, and therefore another name, when its schema was rejected.
+        names = (event.application, _requester(self.cluster, event).application)
+        for client, subject in list(self.findings):
+            if subject == event.subject and (not event.application or client.application in names):
+                self.resolve(client, subject)
+
+    def _report_rejected(self, event: SchemaRejected) -> None:
         client, advice = _requester(self.cluster, event), None
         text = translatable("{client} could not register a schema for {subject}.")
         if event.direction:

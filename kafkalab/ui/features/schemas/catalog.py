@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from functools import lru_cache
+from typing import Any
 from urllib.parse import quote
 
 from kafkalab.records.formats import FormatError, RegistryAddress
@@ -42,6 +43,8 @@ class Version:
     stored_text: str
     references: tuple[tuple[str, str], ...]
     """The name and text of each directly or indirectly referenced schema."""
+    direct_references: tuple[dict[str, Any], ...]
+    """As in the registry's API."""
 
     def parsed(self) -> ParsedSchema:
         return _parse(self.schema_type, self.stored_text, self.references)
@@ -62,7 +65,7 @@ class Report:
 
 def load_subject(address: RegistryAddress, name: str) -> Subject:
     """Fetch a subject's version numbers and its effective compatibility level."""
-    registry, path = registry_at(address), quote(name, safe="", errors="replace")
+    registry, path = registry_at(address), subject_path(name)
     active = _numbers(registry.request("GET", f"/subjects/{path}/versions"))
     if not active:
         raise FormatError(translatable("Subject {subject} has no versions.").format(subject=name))
@@ -76,7 +79,8 @@ def load_subject(address: RegistryAddress, name: str) -> Subject:
 def load_version(subject: Subject, number: int) -> Version:
     entry, references = registry_at(subject.address).version_with_references(subject.name, number)
     schema_type, text = str(entry.get("schemaType") or SchemaType.AVRO), entry["schema"]
-    return Version(number, str(entry.get("id", "")), schema_type, display_text(schema_type, text), text, tuple(references.items()))
+    direct = tuple(entry.get("references") or ())
+    return Version(number, str(entry.get("id", "")), schema_type, display_text(schema_type, text), text, tuple(references.items()), direct)
 
 
 def compare(subject: Subject, first: Version, second: Version) -> Report:
@@ -92,19 +96,9 @@ def compare(subject: Subject, first: Version, second: Version) -> Report:
     return Report(lines, tuple(Direction), subject.level.directions, tuple(problems))
 
 
-def check_draft(subject: Subject, text: str) -> Report:
-    """Check whether a draft schema meets the compatibility requirements for the subject's next version. The draft uses the schema type and
-    references of the latest version.
-
-    :raises InvalidSchema: if the text is not a valid schema.
-    """
-    latest = load_version(subject, subject.active[0])
-    draft = parse_schema(latest.schema_type, text, dict(latest.references))
-    earlier = ((number, load_version(subject, number).parsed()) for number in subject.active)
-    problems = check_compatibility(subject.level, draft, earlier)
-    old = load_version(subject, problems[0].version) if problems else latest
-    lines = diff_lines(display_text(old.schema_type, old.parsed().canonical), display_text(latest.schema_type, draft.canonical))
-    return Report(lines, subject.level.directions, subject.level.directions, tuple(problems))
+def subject_path(name: str) -> str:
+    """Write a subject as a segment of a URL."""
+    return quote(name, safe="", errors="replace")
 
 
 def _numbers(response: object) -> set[int]:

@@ -1,5 +1,6 @@
 """Adds the Schemas page, and the actions that start and stop the schema registry."""
 
+from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtWidgets import QWidget
@@ -7,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.ui.bridge.calls import COMMANDS, call, tip_of
 from kafkalab.ui.bridge.command_gateway import CommandResult
 from kafkalab.ui.language import tr, tr_message
-from kafkalab.ui.model.core.links import SCHEMAS, LinkKind
+from kafkalab.ui.model.core.links import SCHEMAS, Link, LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.parts.page_head import Heading
 from kafkalab.ui.shell.parts.stage import Page
@@ -17,6 +18,8 @@ from kafkalab.ui.widgets.boxes import STRETCH, hbox
 from kafkalab.ui.widgets.copy_box import CopyBox
 
 if TYPE_CHECKING:
+    from kafkalab.ui.features.schemas.drafts import Draft
+    from kafkalab.ui.features.schemas.subject_panel import Loaded
     from kafkalab.ui.features.schemas.tab import SubjectsTab
     from kafkalab.ui.widgets.format_store import FormatStore
 
@@ -48,8 +51,8 @@ class SchemasPage:
                 tr("Schemas"),
                 lambda: Heading(tr("Schemas")),
                 order=39,
-                buttons=["schemas.stop"],
-                primary="schemas.check",
+                buttons=["schemas.stop", "schemas.check"],
+                primary="schemas.register",
                 corner=corner,
                 is_listed=lambda: self._is_in_use() or context.stage.current == SCHEMAS,
                 help_page=HELP_PAGE,
@@ -57,7 +60,20 @@ class SchemasPage:
         )
         context.add_tab(SCHEMAS, "subjects", tr("Subjects"), self._build, order=10).asks_cluster = True
         context.notice_handlers["registry.port"] = lambda _: self._choose_port()
+        context.notice_handlers["schemas.rejected"] = self._open_rejected
         self._add_actions()
+        self._add_changes()
+
+    def _add_changes(self) -> None:
+        def why_no_subject() -> str:
+            return self._why_read_only() or self._why_none_selected()
+
+        for name, text, run, why_not in (
+            ("schemas.register", tr("Register a schema…"), partial(self._edit_selected, can_register=True), self._why_read_only),
+            ("schemas.level", tr("Set compatibility…"), self._set_level, why_no_subject),
+            ("schemas.delete", tr("Delete a version or subject…"), self._delete, why_no_subject),
+        ):
+            self._context.registry.add(Action(name, text, run, on=[SCHEMAS], needs="manage", why_not=why_not, is_offered=self._is_running))
 
     def _add_actions(self) -> None:
         context = self._context
@@ -88,10 +104,10 @@ class SchemasPage:
             Action(
                 "schemas.check",
                 tr("Check a draft schema…"),
-                self._check_draft,
+                partial(self._edit_selected, can_register=False),
                 only_shows=True,
                 tip=tr("Checks whether a schema is compatible with the selected subject, without registering it."),
-                why_not=lambda: "" if self._tab and self._tab.panel.loaded else tr("Select a subject on the Schemas page."),
+                why_not=self._why_none_selected,
             ),
             Action(
                 "schemas.show",
@@ -119,6 +135,18 @@ class SchemasPage:
 
             self._store = formats_of(self._context)
         return self._store
+
+    @property
+    def _loaded(self) -> Loaded | None:
+        return None if self._tab is None else self._tab.panel.loaded
+
+    def _why_none_selected(self) -> str:
+        return "" if self._loaded else tr("Select a subject on the Schemas page.")
+
+    def _why_read_only(self) -> str:
+        if self._is_running() and self._formats.own_registry is not None and self._formats.registry == self._formats.own_registry:
+            return ""
+        return tr("KafkaLab changes only its own schema registry.")
 
     def _is_running(self) -> bool:
         return (level := self._context.cluster.schema_registry) is not None and bool(level.url)
@@ -162,11 +190,58 @@ class SchemasPage:
         if self._tab is not None:
             self._tab.show_topic(self._context.topic)
 
-    def _check_draft(self) -> None:
+    def _edit_selected(self, *, can_register: bool) -> None:
+        from kafkalab.registry.schemas.recognizing import schema_type_of
+        from kafkalab.ui.features.schemas.drafts import Draft
+
+        loaded = self._loaded
+        if loaded is None:
+            self._edit(Draft(), can_register=can_register)
+            return
+        version = loaded.version
+        # A type that the text shows is left to be recognized, so that a schema in another language can be pasted.
+        schema_type = "" if schema_type_of(version.text) == version.schema_type else version.schema_type
+        self._edit(Draft(loaded.subject.name, version.text, schema_type), can_register=can_register)
+
+    def _edit(self, draft: Draft, *, can_register: bool) -> None:
         from kafkalab.ui.features.schemas.draft_dialog import DraftDialog
 
-        if self._tab is not None and (loaded := self._tab.panel.loaded) is not None:
-            DraftDialog(self._context, loaded.subject, loaded.version.text).open()
+        if (address := self._formats.registry) is not None:
+            dialog = DraftDialog(self._context, address, draft, can_register=can_register)
+            dialog.succeeded.connect(lambda subject: self._context.show_link(Link.schema_subject(subject)))
+            dialog.open()
+
+    def _open_rejected(self, link: Link) -> None:
+        from kafkalab.ui.features.schemas.drafts import load_rejected
+
+        context, address = self._context, self._formats.own_registry
+
+        def show(draft: Draft | None) -> None:
+            if draft is None:
+                context.tell(tr("The registry no longer has the rejected schema."))
+            else:
+                self._edit(draft, can_register=context.registry["schemas.register"].isEnabled())
+
+        context.show_link(link)
+        if address is not None and not self._why_read_only():
+            context.jobs.start(
+                lambda _: load_rejected(address, link.row),
+                request=link,
+                on_result=show,
+                on_error=lambda error: context.tell(tr_message(str(error)), error=True),
+            )
+
+    def _set_level(self) -> None:
+        from kafkalab.ui.features.schemas.level_dialog import LevelDialog
+
+        if (loaded := self._loaded) is not None:
+            LevelDialog(self._context, loaded.subject).open()
+
+    def _delete(self) -> None:
+        from kafkalab.ui.features.schemas.delete_dialog import DeleteSchemaDialog
+
+        if (loaded := self._loaded) is not None:
+            DeleteSchemaDialog(self._context, loaded.subject, loaded.version.number).open()
 
     def _enter_address(self) -> None:
         from kafkalab.records.formats import FormatChoice

@@ -13,6 +13,7 @@ from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_name
 from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import Chooser, ElidedLabel, LinkLabel, label
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 from kafkalab.ui.widgets.form import LatestCheck, reason_of
@@ -63,7 +64,11 @@ class SubjectPanel(QWidget):
         self.copy_button.clicked.connect(self._copy)
         self.view = ReportView()
         context.adopt(self.view)
-        head = hbox((self.title, 1), self.topic_link)
+        self.level_button = ActionButton(context.registry["schemas.level"])
+        self.delete_button = ActionButton(context.registry["schemas.delete"], text=tr("Delete…"))
+        for button in (self.level_button, self.delete_button):
+            button.setProperty("role", "link")
+        head = hbox((self.title, 1), self.topic_link, self.level_button, self.delete_button, spacing=14)
         controls = hbox(label(tr("Version")), self.version, label(tr("Compare with")), self.other, STRETCH, self.copy_button, spacing=8)
         vbox(head, self.facts, controls, (self.view, 1), on=self, margins=(0, 10, DOCK_PADDING, 10), spacing=6)
         self.show_subject(None, "")

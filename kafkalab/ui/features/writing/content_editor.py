@@ -1,6 +1,7 @@
 """The editor for a record key or value. Loaded content is preserved byte for byte unless the user edits it."""
 
 import re
+from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QMimeData, Signal
@@ -9,7 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QPlainTextEdit, QWidget
 
 from kafkalab.analysis.schema_ids import SchemaHeader
 from kafkalab.records.exact_json import json_beginning
-from kafkalab.records.formats import FormatChoice, FormatKind, decode_or_guess, open_format
+from kafkalab.records.formats import Format, FormatChoice, FormatKind, decode_or_guess, open_format
 from kafkalab.records.formats.frames import has_schema_id
 from kafkalab.records.formats.plain import HEX
 from kafkalab.records.writing.conventions import TopicSchema
@@ -116,6 +117,7 @@ class ContentEditor(QWidget):
         self.text.setAccessibleName(title)
         self.text.setProperty("face", "mono")
         self.text.textChanged.connect(self._typed)
+        self.example_of: Callable[[Format], str] = lambda chosen: chosen.example()
         self.example_button = LinkLabel(tr("Insert example"))
         self.example_button.setAutoDefault(False)
         self.example_button.clicked.connect(self.insert_example)
@@ -187,7 +189,7 @@ class ContentEditor(QWidget):
                 self.text.insertPlainText(example)
 
         typed = self._as_typed()
-        self._jobs.start(lambda job: open_format(typed.choice).example(), owner=self, on_result=insert, on_error=self._show_failure)
+        self._jobs.start(lambda job: self.example_of(open_format(typed.choice)), owner=self, on_result=insert, on_error=self._show_failure)
 
     def _as_typed(self) -> Typed:
         # Use toRawText, because toPlainText would convert non-breaking spaces to ordinary spaces.

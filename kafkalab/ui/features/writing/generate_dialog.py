@@ -9,6 +9,7 @@ from PySide6.QtCore import QEvent, QObject
 from PySide6.QtWidgets import QMenu, QPlainTextEdit, QPushButton, QSpinBox
 
 from kafkalab.records.formats import FormatKind
+from kafkalab.records.writing.schema_templates import template_for
 from kafkalab.records.writing.sending import Records
 from kafkalab.records.writing.templates import GENERATORS
 from kafkalab.ui.bridge.jobs import Job
@@ -56,6 +57,7 @@ class GenerateDialog(BulkDialog):
         self._editors = {"key": self.record.key, "value": self.record.value}
         self._target: QPlainTextEdit = self.record.value.text
         for part, editor in self._editors.items():
+            editor.example_of = template_for
             editor.preselected.connect(partial(self._replace_first_template, part))
             kind = editor.format.choice().kind
             first = _FIRST_TEMPLATES[part] if kind is FormatKind.TEXT or (part, kind) == ("value", FormatKind.JSON) else ""

@@ -34,6 +34,7 @@ _ONLY_SHOW: Final = frozenset(
         "ledger.show",
         "connect.call",
         "offers/dismiss",
+        "schemas.rejected",
         "schemas.subject",
         REPLAY_ELECTION,
     }

@@ -122,7 +122,7 @@ def _actions(cluster: ClusterModel, application: Application | None, problem: Pr
     problem = _at_record_of_evidence(application, problem)
     finding = next(iter(problem.findings), None)
     own = () if finding is None else finding_actions(cluster, finding)
-    direct = [action for action in own if action.action in ("fix", "record", "schemas.subject")]
+    direct = [action for action in own if action.action in ("fix", "record", "schemas.subject", "schemas.rejected")]
     if application is None:
         return own
     opening = NoticeAction(tr("Open {application}").format(application=application.label), "show", application.link)
@@ -214,7 +214,11 @@ def finding_actions(cluster: ClusterModel, finding: Finding) -> tuple[NoticeActi
     if finding.kind == _NOT_COPARTITIONED and finding.group in cluster.streams.by_id:
         actions.append(NoticeAction(tr("Compare keys…"), "compare_keys", Link.group(finding.group)))
     if finding.kind in _SCHEMA_KINDS and finding.subject and cluster.schema_registry is not None:
-        actions.append(NoticeAction(tr("Show subject"), "schemas.subject", Link.schema_subject(finding.subject)))
+        subject = Link.schema_subject(finding.subject)
+        if finding.kind == "rejected-schema" and not finding.is_resolved:
+            actions.append(NoticeAction(tr("Open the schema"), "schemas.rejected", subject))
+        else:
+            actions.append(NoticeAction(tr("Show subject"), "schemas.subject", subject))
     if finding.request_ids:
         actions.append(NoticeAction(tr("Show requests"), "proof", link))
     if finding.lesson:

@@ -11,7 +11,9 @@ from kafkalab import Lab
 from kafkalab.records.formats.registry import SchemaRegistry
 from kafkalab.registry.schemas import Direction
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
+from kafkalab.ui.features.schemas.delete_dialog import DeleteSchemaDialog
 from kafkalab.ui.features.schemas.draft_dialog import DraftDialog
+from kafkalab.ui.features.schemas.level_dialog import LevelDialog
 from kafkalab.ui.features.schemas.port_dialog import PortDialog
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import SCHEMAS, Link
@@ -20,6 +22,7 @@ from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.copy_box import CopyBox
 from kafkalab.ui.widgets.schema_dialogs import RegistryDialog
 from tests.support.clients.registry_calls import RegistryCalls, record
+from tests.support.window.accessibility import obstacles
 from tests.support.window.clicks import click
 from tests.support.window.live_window import live as live
 from tests.support.window.live_window import open_window
@@ -105,8 +108,72 @@ def test_versions_and_drafts_use_references(live, schema_type, shared, template,
     assert "size" in view.verdicts[Direction.BACKWARD].problems.toPlainText() and len(changes(view)) == 2
     live.trigger("schemas.check")
     with closing(live.window.findChild(DraftDialog)) as dialog:
-        live.wait(lambda: "is allowed" in dialog.status.text())
+        live.wait(lambda: "already registered" in dialog.status.text())
         assert not changes(dialog.view)
+
+
+def submit(live, dialog):
+    live.wait(dialog.submit_button.isEnabled)
+    assert obstacles(dialog) == set()
+    finished = []
+    dialog.succeeded.connect(finished.append)
+    click(dialog.submit_button)
+    live.wait(lambda: finished)
+
+
+def test_the_page_registers_a_new_subject_and_a_version_with_the_same_references(live):
+    calls = RegistryCalls(live.lab)
+    calls.register("money", record("Money"))
+    references = [{"name": "Money", "subject": "money", "version": 1}]
+    calls.register("bills", record(total="Money") | {"references": references})
+    panel = show_subject(live, "bills").panel
+    documented = record(total="Money")["schema"].replace('"Order"', '"Order", "doc": "new"')
+    for subject, text in (("bills", documented), ("boxes-value", 'syntax = "proto3"; message Box { int32 size = 1; }')):
+        live.trigger("schemas.register")
+        dialog = next(each for each in live.window.findChildren(DraftDialog) if each.isVisible())
+        dialog.subject.setText(subject)
+        dialog.editor.setPlainText(text)
+        submit(live, dialog)
+    live.wait(lambda: panel.loaded and (panel.name, panel.loaded.version.schema_type) == ("boxes-value", "PROTOBUF"))
+    assert calls.ok("GET /subjects/bills/versions/2")["references"] == references
+
+
+def test_a_level_is_previewed_with_the_rejected_schema_and_then_set(live):
+    calls = RegistryCalls(live.lab)
+    register_versions(live.lab, "levels")
+    calls.error("POST /subjects/levels/versions", record(amount="long", currency="string"))
+    panel = show_subject(live, "levels").panel
+    click(panel.level_button)
+    dialog = live.window.findChild(LevelDialog)
+    live.wait(lambda: "still be rejected" in dialog.preview.text())
+    assert not dialog.submit_button.isEnabled()
+    dialog.level.setCurrentText("FORWARD")
+    live.wait(lambda: "Version 2 would not have been allowed" in dialog.preview.text() and "would be allowed" in dialog.preview.text())
+    submit(live, dialog)
+    live.wait(lambda: panel.loaded.subject.level == "FORWARD")
+
+
+def test_a_version_and_a_subject_are_deleted_unless_they_are_referenced(live):
+    calls = RegistryCalls(live.lab)
+    register_versions(live.lab, "doomed")
+    calls.register("user", record("User", order="Order") | {"references": [{"name": "Order", "subject": "doomed", "version": 1}]})
+    tab = show_subject(live, "doomed")
+    click(tab.panel.delete_button)
+    dialog = live.window.findChild(DeleteSchemaDialog)
+    dialog.scope.setCurrentIndex(1)
+    live.wait(lambda: "user v1" in dialog.preview.text())
+    assert not dialog.submit_button.isEnabled()
+    dialog.scope.setCurrentIndex(0)
+    live.wait(lambda: "Version 1 is then the latest" in dialog.preview.text())
+    submit(live, dialog)
+    assert calls.ok("GET /subjects/doomed/versions") == [1]
+
+    show_subject(live, "user")
+    click(tab.panel.delete_button)
+    dialog = next(each for each in live.window.findChildren(DeleteSchemaDialog) if each.isVisible())
+    dialog.scope.setCurrentIndex(1)
+    submit(live, dialog)
+    live.wait(lambda: "user" not in tab.subjects.source.rows)
 
 
 def test_topics_and_findings_link_to_subjects(live):
@@ -128,7 +195,11 @@ def test_topics_and_findings_link_to_subjects(live):
     RegistryCalls(live.lab).error("POST /subjects/users-value/versions", record(amount="long", currency="string"))
     live.wait(lambda: stage.diagnosis.shown and "Order.currency" in stage.diagnosis.shown.headline)
     live.context.take_notice_action(stage.diagnosis.shown.actions[0])
-    live.wait(lambda: tab.panel.name == "users-value")
+    live.wait(lambda: tab.panel.name == "users-value" and live.window.findChild(DraftDialog))
+    with closing(live.window.findChild(DraftDialog)) as dialog:
+        assert '"currency"' in dialog.editor.toPlainText()
+        live.wait(lambda: "is not allowed" in dialog.status.text())
+        assert not dialog.submit_button.isEnabled()
     assert not tab.panel.topic_link.isVisible()
     live.context.show_link(Link.schema_subject("missing"))
     live.wait(lambda: "missing" in stage.banner.text())
@@ -200,6 +271,7 @@ def test_a_cluster_that_the_app_does_not_run(qapp, tmp_path, monkeypatch, is_ope
         context.show_page(SCHEMAS)
         tab = context.content(SCHEMAS)
         yield lambda: tab.panel.loaded
+        assert is_opened_lab or all(user.why_not(f"schemas.{name}") for name in ("register", "level", "delete"))
         register_versions(lab, "second")
         yield lambda: "second" in tab.subjects.model.rows
         if is_opened_lab:
