@@ -534,3 +534,19 @@ def test_internal_topics_leave_no_folder_behind_when_their_application_becomes_k
 def test_an_application_without_a_client_is_not_called_ok(status: str, remark: str) -> None:
     application = Application("archive", summary=ApplicationSummary(name="archive", status=status))
     assert application_face(ClusterModel(), application, hides_status=False).remark == remark
+
+
+@pytest.mark.parametrize(("names", "expected"), [(["dlq"], "dlq"), (["dlq", "audit"], "2 topics")])
+def test_a_folded_folder_names_its_marked_topics(
+    qtbot: QtBot, model: ClusterModel, healthy: SampleCluster, names: list[str], expected: str
+) -> None:
+    _create(model, healthy, [f"{team}.{name}" for team in ("billing", "fraud", "tax") for name in ("audit", "dlq", "events")])
+    findings = RankedList(model)
+    findings.report("test", [replace(entry_on(Link.topic(f"billing.{name}"), ""), key=(name,), label="27 dead letters") for name in names])
+    panel = Sidebar(model, PLACES, findings)
+    qtbot.addWidget(panel)
+    panel.refresh(model.now_ms)
+    panel.resize(224, 900)
+    panel.show()
+    panel.tick(model.now_ms)
+    assert [mark.label for tree in panel._trees for key, mark in tree.marks.items() if key.name == "billing."] == [expected]

@@ -1,9 +1,9 @@
 """The Findings page: the current entries, and then those of earlier starts, the advice and the resolved entries."""
 
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel
+from PySide6.QtCore import QAbstractItemModel, QTimer, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QPushButton, QWidget
 
@@ -24,10 +24,16 @@ from kafkalab.ui.widgets.boxes import STRETCH, scroll_area, set_background, vbox
 
 SHOWN_MAX: Final = 50
 """The most cards or rows in one section."""
+CREATED_AT_ONCE_MAX: Final = 6
+"""About as many as the window shows. Creating a whole section at once would freeze the window."""
+CREATION_PAUSE_MS: Final = 30
 
 
 class Rows[W: QWidget](QWidget):
     """A column of widgets. Each one stays with its entry, so that the focus and a text selection survive an update."""
+
+    more_wanted = Signal()
+    """Asks for another call of :meth:`arrange`, which adds more widgets."""
 
     def __init__(self, create: Callable[[], W], spacing: int) -> None:
         super().__init__()
@@ -40,9 +46,12 @@ class Rows[W: QWidget](QWidget):
     def widgets(self) -> list[W]:
         return list(self._by_key.values())
 
-    def arrange(self, keys: Sequence[Hashable]) -> list[W]:
-        """Return a widget for each key that is shown."""
+    def arrange(self, keys: Sequence[Hashable]) -> Mapping[Hashable, W]:
+        """Return the widgets of the keys that are shown."""
         shown = list(dict.fromkeys(keys))[:SHOWN_MAX]
+        if postponed := [key for key in shown if key not in self._by_key][CREATED_AT_ONCE_MAX:]:
+            shown = [key for key in shown if key not in postponed]
+            self.more_wanted.emit()
         if shown != list(self._by_key):
             before = self._by_key
             self._by_key = {key: before.pop(key) if key in before else self._create() for key in shown}
@@ -56,7 +65,7 @@ class Rows[W: QWidget](QWidget):
                 widget.show()
         self._more.setText(tr("and {count} more").format(count=format_count(len(keys) - len(shown))))
         self._more.setVisible(len(keys) > len(shown))
-        return self.widgets
+        return self._by_key
 
 
 class Section(QWidget):
@@ -104,6 +113,10 @@ class FindingsView(StageView):
         self.earlier = Rows(lambda: EntryCard(context), 8)
         self.advice = Rows(lambda: EntryCard(context), 8)
         self.resolved = Rows(lambda: ResolvedRow(context), 4)
+        self._continue = QTimer(self, singleShot=True, interval=CREATION_PAUSE_MS)
+        self._continue.timeout.connect(self._refresh_when_seen)
+        for rows in (self.current, self.earlier, self.advice, self.resolved):
+            rows.more_wanted.connect(self._continue.start)
         self.earlier_section = Section(tr("From earlier starts"), self.earlier)
         self.advice_section = Section(tr("Advice"), self.advice)
         self.resolved_section = Section(tr("Resolved"), self.resolved)
@@ -148,10 +161,12 @@ class FindingsView(StageView):
 
 def _show_rows(rows: Rows[ResolvedRow], problems: Sequence[Sequence[Resolved]]) -> None:
     # A row stays with the first occurrence, so that a repeat does not close its details.
-    for row, occurrences in zip(rows.arrange([occurrences[-1].key for occurrences in problems]), problems, strict=False):
-        row.show_occurrences(occurrences)
+    by_key: dict[Hashable, Sequence[Resolved]] = {occurrences[-1].key: occurrences for occurrences in problems}
+    for key, row in rows.arrange(list(by_key)).items():
+        row.show_occurrences(by_key[key])
 
 
 def _show_cards(cards: Rows[EntryCard], entries: Sequence[Entry], *, has_primary: bool = True) -> None:
-    for card, entry in zip(cards.arrange([entry.key for entry in entries]), entries, strict=False):
-        card.show_entry(entry, is_first=has_primary and entry is entries[0])
+    by_key: dict[Hashable, Entry] = {entry.key: entry for entry in reversed(entries)}
+    for key, card in cards.arrange([entry.key for entry in entries]).items():
+        card.show_entry(by_key[key], is_first=has_primary and by_key[key] is entries[0])

@@ -3,6 +3,7 @@
 It has the ranked list's problems, then the busiest topics, and then all names, folded by prefix.
 """
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
@@ -18,6 +19,8 @@ from kafkalab.ui.theme.formats import format_count
 
 SEPARATE_MAX: Final = 48
 """The maximum number of topics that a graph draws. The same limit applies separately to applications."""
+NEIGHBORS_MAX: Final = 24
+"""A node's neighbors are drawn side by side, so with more of them, its edges run off the screen."""
 TOPICS_MAX: Final = 200
 """A cluster with more topics is summarized even if most of them are idle, because the graph would hide their problems."""
 PROBLEMS_MAX: Final = 5
@@ -58,7 +61,8 @@ class Summary(NamedTuple):
 
 def is_too_large(graph: ProjectGraph) -> bool:
     topics = sum(key.kind == "topic" for key in graph.nodes)
-    return max(topics, len(graph.nodes) - topics) > SEPARATE_MAX
+    fans = Counter(side for start, end in graph.edges for side in ((start, "out"), (end, "in")))
+    return max(topics, len(graph.nodes) - topics) > SEPARATE_MAX or max(fans.values(), default=0) > NEIGHBORS_MAX
 
 
 def summary_of(

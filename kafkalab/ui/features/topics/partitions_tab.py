@@ -26,6 +26,8 @@ MARGIN_TOP: Final = 4
 MARGIN_BOTTOM: Final = 4
 SPACING: Final = 6
 PAGE_HEIGHT_MIN: Final = 320
+WHOLE_TABLE_ROWS: Final = range(4, 9)
+"""A table of this size comes before the log's other replicas. A shorter one fits next to them, and a longer one would not fit anyway."""
 
 
 class _Page(QWidget):
@@ -108,7 +110,8 @@ class PartitionsTab(StageView):
 
     def _share_height(self) -> None:
         """Give the height to the log view first, then to the table, and then to the segment diagram. If the user asks for the whole table
-        or for the diagram, the log view shrinks, or gives up its place. It also shrinks while the topic has no records to show.
+        or for the diagram, the log view shrinks, or gives up its place. It also shrinks while the topic has no records to show, and for
+        a table that then fits.
         """
         segments = self.segments
         width = self.width() - 2 * DOCK_PADDING
@@ -125,7 +128,7 @@ class PartitionsTab(StageView):
         if not self.table.isHidden():
             reserved = segments.picture_height if self._wants_segments else 0
             needed = self.panel.minimumSizeHint().height() + reserved
-            if self._first_with_records() is not None:
+            if self._first_with_records() is not None and self.table.grid.source.rowCount() not in WHOLE_TABLE_ROWS:
                 needed = max(needed, self.panel.sizeHint().height())
             self.table.fit_height(room - SPACING - needed, reserved)
             room -= SPACING + self.table.height()

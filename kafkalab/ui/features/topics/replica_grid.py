@@ -16,7 +16,7 @@ from kafkalab.ui.model.core.states import REPLICA_SIGNS, Tone
 from kafkalab.ui.model.log_view.records import main_replica
 from kafkalab.ui.shell.changes.parts import PlainTable
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_offset
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import RADIUS_CHIP, STROKE_HAIRLINE, STROKE_RING, topic_colour
@@ -57,6 +57,14 @@ def _preferred(partition: Partition) -> str:
     )
 
 
+def _size_bytes(partition: Partition) -> int:
+    return -1 if (replica := main_replica(partition)) is None else replica.size_bytes
+
+
+def _size(partition: Partition) -> str:
+    return UNKNOWN if (size_bytes := _size_bytes(partition)) < 0 else format_bytes(size_bytes)
+
+
 def _number_column(title: str, number: Callable[[Partition], int]) -> Column[Partition]:
     return Column(title, lambda row: format_offset(number(row)), number, mono=True)
 
@@ -74,6 +82,7 @@ class ReplicaGrid(PlainTable[Partition]):
                 for broker_id in brokers
             ),
             _number_column(tr("High watermark"), lambda row: row.high_watermark),
+            Column(tr("Size"), _size, _size_bytes, mono=True),
             _number_column(tr("Segments"), lambda row: -1 if (replica := main_replica(row)) is None else replica.segments),
             Column(tr("Preferred leader"), _preferred, tone=lambda _: Tone.MUTED),
         ]

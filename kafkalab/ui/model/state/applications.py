@@ -267,8 +267,21 @@ def _set_summary(application: Application, summary: ApplicationSummary | None, n
         writes={writes.topic for writes in summary.writes},
         reads={reads.topic for reads in summary.reads},
     )
+    if not summary.is_running:
+        _drop_unread_groups(application, summary)
     application.library = summary.library or application.library
     application.seen_ms = summary.ended_ms or application.seen_ms
+
+
+def _drop_unread_groups(application: Application, summary: ApplicationSummary) -> None:
+    """A program that has only set a group's offsets, without joining it or fetching anything, is not that group's consumer."""
+    has_fetched = any(reads.records or any(part.position >= 0 for part in reads.partitions) for reads in summary.reads)
+    has_consumers = any(instance.consumers for instance in summary.instances)
+    if has_fetched or has_consumers or "joined" in summary.milestones or "committed" not in summary.milestones:
+        return
+    if application.earlier is None or not application.earlier.reads:
+        application.groups = ()
+        application.reads = {}
 
 
 def _remember(application: Application, *, client_ids: set[str], groups: set[str], writes: set[str], reads: set[str]) -> None:

@@ -10,7 +10,8 @@ from PySide6.QtWidgets import QTreeView, QWidget
 
 from kafkalab.ui.itemmodels.roles import ExpandedRole, LinkRole
 from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
-from kafkalab.ui.language import tr
+from kafkalab.ui.itemmodels.sidebar_rows import Folder
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.changes import ChangeSet
 from kafkalab.ui.model.core.links import Link, LinkKind
@@ -178,7 +179,8 @@ class Sidebar(QWidget):
                 in_view.update(links)
                 entries = (by_link[link] for link in links)
                 if (worst := min(entries, key=lambda entry: entry.rank, default=None)) is not None:
-                    marks[self._model.key_of(index)] = Mark(worst.sign, worst.label)
+                    key = self._model.key_of(index)
+                    marks[key] = Mark(worst.sign, _label_for(key, links, worst))
             if by_link and tree.isVisible() and tree.verticalScrollBar().maximum():
                 for heading in tree.headings:
                     if (unseen := self._worst_out_of_view(heading, in_view)) is not None:
@@ -268,3 +270,11 @@ class Sidebar(QWidget):
 def _ancestors(index: QModelIndex) -> list[QModelIndex]:
     parent = index.parent()
     return [parent, *_ancestors(parent)] if parent.isValid() else []
+
+
+def _label_for(key: Link | Folder, marked: Sequence[Link], worst: Entry) -> str:
+    """A folder of topics names the topic that has a problem, because the problem's own label would read as the folder's total."""
+    if not isinstance(key, Folder) or key.owner is not LinkKind.TOPIC:
+        return worst.label
+    first, *others = {link.name for link in marked}
+    return trn("{n} topic", "{n} topics", 1 + len(others)) if others else first.removeprefix(key.name)

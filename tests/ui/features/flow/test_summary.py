@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.analysis.ranking import Rank
 from kafkalab.ui.features.flow.bundling import BUNDLES_MAX, bundled
 from kafkalab.ui.features.flow.busiest_topics import BusiestTopics
-from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
-from kafkalab.ui.features.flow.summary_scene import summary_of
+from kafkalab.ui.features.flow.project_scene import NodeId, ProjectGraph, ProjectNode, Traffic, project_graph
+from kafkalab.ui.features.flow.summary_scene import is_too_large, summary_of
 from kafkalab.ui.features.flow.topic_clients import groups_of, with_group_mark
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.core.links import Link
@@ -95,3 +95,9 @@ def test_a_topic_overtakes_only_with_a_clear_lead(rate: float, may_move: bool, r
     for now_ms in (1_000, 12_000, 70_000, 300_000):
         busiest.update({FIRST: 100, SECOND: rate}, now_ms, may_move=may_move)
     assert busiest.ranked == ranked
+
+
+@pytest.mark.parametrize(("writers", "is_summarized"), [(1, True), (4, False)])
+def test_a_graph_is_summarized_if_one_node_has_too_many_edges(writers: int, is_summarized: bool) -> None:
+    edges = {(NodeId("application", str(number % writers)), NodeId("topic", str(number))): Traffic() for number in range(40)}
+    assert is_too_large(ProjectGraph({end: ProjectNode(end.name, "") for edge in edges for end in edge}, edges)) is is_summarized

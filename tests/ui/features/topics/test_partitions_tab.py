@@ -243,3 +243,14 @@ def test_moving_a_replica_is_suggested_only_if_a_broker_is_free(window: MainWind
     table.show_topic("orders", None)
     table.fit_height(400)
     assert table.status.text()
+
+
+def test_six_partitions_are_listed_whole_with_their_sizes(qapp: QApplication, tmp_path: Path) -> None:
+    with hand_fed_window(NotingHost(), tmp_path) as window:
+        feed(window, SampleCluster(topics=[TopicSpec("orders", 6)], records_per_second=40_000), 500)
+        view = partitions_tab(window)
+        resize(window, 768)
+        grid = view.table.grid
+        assert grid.verticalScrollBar().maximum() == 0
+        assert view.panel.isVisible()
+        assert any(grid.model().index(0, column).data().endswith("B") for column in range(grid.model().columnCount()))
