@@ -2344,96 +2344,8 @@
       <translation>크기</translation>
     </message>
     <message>
-      <source>Value</source>
-      <translation>값</translation>
-    </message>
-    <message>
-      <source>Key</source>
-      <translation>키</translation>
-    </message>
-    <message>
-      <source>Headers</source>
-      <translation>헤더</translation>
-    </message>
-    <message>
-      <source>Batch</source>
-      <translation>배치</translation>
-    </message>
-    <message>
-      <source>Tree</source>
-      <translation>트리</translation>
-    </message>
-    <message>
-      <source>Pretty</source>
-      <translation>들여쓰기</translation>
-    </message>
-    <message>
-      <source>Text</source>
-      <translation>텍스트</translation>
-    </message>
-    <message>
-      <source>Hex</source>
-      <translation>16진수</translation>
-    </message>
-    <message>
       <source>key {key} + value {value} + headers {headers} bytes</source>
       <translation>키 {key} + 값 {value} + 헤더 {headers}바이트</translation>
-    </message>
-    <message>
-      <source>The value is null. In a compacted topic, this is a tombstone, which marks the key for deletion.</source>
-      <translation>값이 null입니다. 컴팩션 토픽에서는 해당 키를 삭제하는 툼스톤입니다.</translation>
-    </message>
-    <message>
-      <source>The record has no key.</source>
-      <translation>이 레코드에는 키가 없습니다.</translation>
-    </message>
-    <message>
-      <source>The record has no headers.</source>
-      <translation>이 레코드에는 헤더가 없습니다.</translation>
-    </message>
-    <message>
-      <source>Showing the first {count} characters. To see the full value, switch to Hex, copy the value, or save it to a file.</source>
-      <translation>처음 {count}자만 표시합니다. 전체를 보려면 16진수를 선택하거나 값을 복사 또는 저장하세요.</translation>
-    </message>
-    <message>
-      <source>first offset</source>
-      <translation>첫 오프셋</translation>
-    </message>
-    <message>
-      <source>last offset</source>
-      <translation>마지막 오프셋</translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
-      <source>size in the log</source>
-      <translation>로그에서의 크기</translation>
-    </message>
-    <message>
-      <source>compression</source>
-      <translation>압축</translation>
-    </message>
-    <message>
-      <source>timestamp type</source>
-      <translation>타임스탬프 유형</translation>
-    </message>
-    <message>
-      <source>leader epoch</source>
-      <translation>리더 에포크</translation>
-    </message>
-    <message>
-      <source>producer id</source>
-      <translation>프로듀서 ID</translation>
-    </message>
-    <message>
-      <source>producer epoch</source>
-      <translation>프로듀서 에포크</translation>
-    </message>
-    <message>
-      <source>sequence</source>
-      <translation>시퀀스</translation>
     </message>
   </context>
   <context>
@@ -2482,45 +2394,6 @@
     <message>
       <source>Open a topic's Records tab first.</source>
       <translation>먼저 토픽의 레코드 탭을 여세요.</translation>
-    </message>
-  </context>
-  <context>
-    <name>kafkalab/ui/features/records/field_tree.py</name>
-    <message>
-      <source>Fields</source>
-      <translation>필드</translation>
-    </message>
-    <message>
-      <source>Show only records with this value</source>
-      <translation>이 값을 가진 레코드만 표시</translation>
-    </message>
-    <message>
-      <source>Hide records with this value</source>
-      <translation>이 값을 가진 레코드 숨기기</translation>
-    </message>
-    <message>
-      <source>Copy path</source>
-      <translation>경로 복사</translation>
-    </message>
-    <message>
-      <source>Copy value</source>
-      <translation>값 복사</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} fields</source>
-      <translation>
-        <numerusform>필드 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} entries</source>
-      <translation>
-        <numerusform>항목 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>{count} more</source>
-      <translation>외 {count}개</translation>
     </message>
   </context>
   <context>

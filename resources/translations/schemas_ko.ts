@@ -80,12 +80,12 @@
       <translation>서브젝트</translation>
     </message>
     <message>
-      <source>Automatic</source>
-      <translation>자동</translation>
-    </message>
-    <message>
       <source>Schema type</source>
       <translation>스키마 유형</translation>
+    </message>
+    <message>
+      <source>Automatic</source>
+      <translation>자동</translation>
     </message>
     <message>
       <source>Draft schema</source>
@@ -104,12 +104,12 @@
       <translation>서브젝트를 입력하세요. 토픽의 값에 쓰는 서브젝트는 TOPIC-value입니다.</translation>
     </message>
     <message>
-      <source>This schema is already registered as version {version}.</source>
-      <translation>이 스키마는 이미 버전 {version}(으)로 등록되어 있습니다.</translation>
-    </message>
-    <message>
       <source>This schema is not allowed under compatibility level {level}.</source>
       <translation>{level} 호환성 수준에서 거부되는 스키마입니다.</translation>
+    </message>
+    <message>
+      <source>This schema is already registered as version {version}.</source>
+      <translation>이 스키마는 이미 버전 {version}(으)로 등록되어 있습니다.</translation>
     </message>
     <message>
       <source>This schema is allowed under compatibility level {level}.</source>

@@ -780,6 +780,10 @@
       <translation>하이 워터마크</translation>
     </message>
     <message>
+      <source>Size</source>
+      <translation>크기</translation>
+    </message>
+    <message>
       <source>Segments</source>
       <translation>세그먼트</translation>
     </message>

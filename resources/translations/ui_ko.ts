@@ -6208,6 +6208,12 @@
       <source>Filter topics, partitions, applications and groups by name, for example orders, orders-12 or billing</source>
       <translation>토픽, 파티션, 애플리케이션, 그룹 이름으로 검색합니다: orders, orders-12, billing</translation>
     </message>
+    <message numerus="yes">
+      <source>{n} topics</source>
+      <translation>
+        <numerusform>토픽 {n}개</numerusform>
+      </translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/shell/frame/sidebar_section.py</name>
@@ -6850,16 +6856,16 @@
   <context>
     <name>kafkalab/ui/shell/record_view/field_tree.py</name>
     <message>
-      <source>Add as a column</source>
-      <translation>열로 추가</translation>
-    </message>
-    <message>
       <source>Show only records with this value</source>
       <translation>이 값을 가진 레코드만 표시</translation>
     </message>
     <message>
       <source>Hide records with this value</source>
       <translation>이 값을 가진 레코드 숨기기</translation>
+    </message>
+    <message>
+      <source>Add as a column</source>
+      <translation>열로 추가</translation>
     </message>
     <message>
       <source>Copy path</source>

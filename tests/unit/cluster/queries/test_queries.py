@@ -87,6 +87,8 @@ def examples(lab: Lab) -> dict[str, object]:
         "app": "job.py",
         "status": "exited",
         "value": "key",
+        "subject": "orders-value",
+        "schema": '"string"',
         "trace": lab.trace("key"),
     }
 
@@ -157,9 +159,10 @@ def test_a_java_log_matches_its_schema(lab: Lab, examples: dict[str, object], tm
 
 @pytest.mark.integration
 def test_queries_that_clear_or_configure_match_their_schemas(examples: dict[str, object]) -> None:
-    with Lab(brokers=1, controllers=1, combined=True) as lab:
+    with Lab(brokers=1, controllers=1, combined=True, schema_registry=True) as lab:
+        assert call_through_json(lab, "register_schema", examples)["version"] == 1
         for name, query in QUERIES.items():
-            if not query.is_read_only:
+            if not query.is_read_only and name != "register_schema":
                 assert call_through_json(lab, name, examples) is None
 
 
