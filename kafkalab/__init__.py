@@ -46,6 +46,7 @@ if TYPE_CHECKING:
         RuleRejected,
     )
     from kafkalab.cluster.nodes.rule_control import AddedRule
+    from kafkalab.cluster.queries.schemas import RegisteredSchema
     from kafkalab.cluster.snapshot import (
         ClusterSnapshot,
         GroupMemberSnapshot,
@@ -70,6 +71,7 @@ __all__ = [
     "DataDirInUse",
     "Errors",
     "FieldCounts",
+    "RegisteredSchema",
     "FilterWarning",
     "Finding",
     "GroupLedger",
@@ -113,6 +115,7 @@ _MODULES = (
     "kafkalab.lab.api",
     "kafkalab.analysis.ledger.statement",
     "kafkalab.records.table.results",
+    "kafkalab.cluster.queries.schemas",
     "kafkalab.records.finding",
 )
 

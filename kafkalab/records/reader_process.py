@@ -26,13 +26,14 @@ from kafkalab.records.reading.listing import Listing
 from kafkalab.records.reading.newest import newest_columns
 from kafkalab.records.reading.previews import detail_of, json_of, row_of
 from kafkalab.records.reading.query import RecordQuery
-from kafkalab.records.reading.shown import Detail, ErrorGroups, FieldCell, ShownRow
+from kafkalab.records.reading.shown import Detail, ErrorGroups, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.syntax import FilterError
 from kafkalab.records.streams.results import Store, StoreRequest
 from kafkalab.records.streams.session import StoreSession
 from kafkalab.records.table.cells import field_cells, field_examples
 from kafkalab.records.table.choice import SAMPLED_RECORDS, telling_columns
+from kafkalab.records.table.results import FieldCell
 from kafkalab.records.table.values import in_batches, read_columns
 from kafkalab.records.tracing.details import NamedValue, read_cells, read_detail, read_values
 from kafkalab.records.tracing.live import LiveTrace

@@ -54,7 +54,8 @@ def compare_before_and_after(event: SourcedRecord) -> Changes | None:
         return None
     path, envelope = found
     # A created row has no "before", and a deleted one no "after".
-    before, after = ({} if envelope[name] is None else envelope[name] for name in ("before", "after"))
+    before = {} if envelope["before"] is None else envelope["before"]
+    after = {} if envelope["after"] is None else envelope["after"]
     path = f"{path}.before" if envelope["after"] is None else f"{path}.after"
     return _changes(_pairs(path, before, after), f"{path}.")
 

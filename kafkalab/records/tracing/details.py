@@ -16,9 +16,10 @@ from kafkalab.records.reading.logs import CLIENT_ID, FetchedLogs, Logs
 from kafkalab.records.reading.previews import detail_of
 from kafkalab.records.reading.recorded import RecordedLogs
 from kafkalab.records.reading.scan import FETCH_BYTES_MIN, PartitionScan
-from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail, FieldCell, JsonNode
+from kafkalab.records.reading.shown import CELL_CHARACTERS, Detail, JsonNode
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.table.cells import field_cells
+from kafkalab.records.table.results import FieldCell
 from kafkalab.records.tracing.search import TraceSource
 from kafkalab.records.tracing.values import is_correlation_header, trace_id_in
 

@@ -76,7 +76,7 @@ class DeleteSchemaDialog(FormDialog):
 def _referrers(subject: Subject, doomed: tuple[int, ...]) -> list[str]:
     """Name the versions that reference the ones to be deleted, and would remain."""
     registry, path = registry_at(subject.address), subject_path(subject.name)
-    ids = set()
+    ids: set[int] = set()
     for number in islice(doomed, VERSIONS_CHECKED_MAX):
         ids.update(registry.request("GET", f"/subjects/{path}/versions/{number}/referencedby") or ())
     names = []

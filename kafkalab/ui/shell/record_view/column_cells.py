@@ -9,8 +9,8 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from kafkalab.analysis.trace.previews import PreviewField
 from kafkalab.analysis.trace.results import TracedRecord
-from kafkalab.records.reading.shown import FieldCell
 from kafkalab.records.table.columns import HEADERS, PLAIN_COLUMNS, VALUE, short_names, side_of
+from kafkalab.records.table.results import FieldCell
 from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.itemmodels.record_columns import field_run
 from kafkalab.ui.shell.context import WindowContext
