@@ -1,6 +1,7 @@
 """The mask for all text that people share: reports, recordings, saved output, logs and hints. Record data never passes through it.
 
-It hides the secret values that a program was given, and the passwords that their surroundings give away.
+It hides the secret values that a program was given, and the passwords that their surroundings give away. Captured requests are
+redacted by their fields instead, in engine/capture/secrets.py.
 """
 
 import json

@@ -1,3 +1,4 @@
-"""Draws a replica's log as a strip of segments and records, with pins for the groups that read it. Every view of a log uses it. Start at
-strip.py.
+"""Turns a replica's log into a strip of shapes: segments, records, and pins for the groups that read it. Every view of a log uses it.
+
+Start at strip.py, which makes the shapes. ``ui/widgets/figures`` paints them.
 """
