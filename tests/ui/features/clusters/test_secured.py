@@ -21,6 +21,7 @@ from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
 from kafkalab.ui.features.clients.login_lines import LoginLines
 from kafkalab.ui.features.clients.snippets import LANGUAGES, Sample
 from kafkalab.ui.features.clusters.forms import AttachForm
+from kafkalab.ui.shell.changes.consent import ConsentDialog
 from kafkalab.ui.shell.parts.stage import TOPIC
 from tests.support.window.whole_program import Steps, User, use_program
 
@@ -79,6 +80,9 @@ def test_views_traffic_and_programs_work(qtbot: QtBot, tmp_path: Path) -> None:
         assert not (yield from user.do(call("create_topic", "orders", 1)))
         programs = user.session.window.context.services.programs
         programs.add([ProgramSpec("till", "producer", "orders", {})])
+        consent = user.dialog(ConsentDialog)
+        consent.consent_box.click()
+        consent.submit_button.click()
         yield lambda: programs.all[0].report.done
         yield from _records_are_shown(user, "orders")
 
