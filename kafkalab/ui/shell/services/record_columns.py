@@ -3,13 +3,15 @@
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QByteArray, QObject, Signal
 
 from kafkalab.records.search.syntax import is_field
 from kafkalab.records.table.columns import COLUMNS_MAX, PLAIN_COLUMNS, with_column
 from kafkalab.ui.bridge.saved_items import SavedItems
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.services.former_widths import SETTING, former_widths
 
 WIDTH_MAX: Final = 4000
 
@@ -20,8 +22,10 @@ class ColumnStore(QObject):
     changed = Signal(str)
     """Emits the topic whose columns have changed."""
 
-    def __init__(self, parent: QObject | None, saved: SavedItems, cluster: str) -> None:
+    def __init__(self, parent: QObject | None, saved: SavedItems, cluster: str, settings: WindowSettings) -> None:
         super().__init__(parent)
+        self._settings = settings
+        self._former_widths = former_widths(settings.blob(SETTING))
         self._saved = saved
         self._prefix = f"columns/{cluster}/topics"
         self._suggested: dict[str, tuple[str, ...]] = {}
@@ -46,11 +50,14 @@ class ColumnStore(QObject):
     def reset(self, topic: str) -> None:
         """Go back to the suggested columns and their fitted widths."""
         self._saved.change({f"{self._prefix}/{topic}/{name}": None for name in ("paths", "widths")})
+        if self._former_widths:
+            self._former_widths = {}
+            self._settings.put(SETTING, QByteArray())
         self.changed.emit(topic)
 
     def widths(self, topic: str) -> dict[str, int]:
         """Return the widths of the columns that the user has resized."""
-        stored = self._stored(topic).get("widths")
+        stored = self._stored(topic).get("widths", self._former_widths)
         widths = stored.items() if isinstance(stored, dict) else ()
         return {path: width for path, width in widths if isinstance(width, int) and 0 < width <= WIDTH_MAX}
 
@@ -66,7 +73,7 @@ def columns_of(context: WindowContext) -> ColumnStore:
     store = context.findChild(ColumnStore)
     if store is None:
         attachment = context.cluster.attachment
-        store = ColumnStore(context, context.saved, attachment.address if attachment else "own")
+        store = ColumnStore(context, context.saved, attachment.address if attachment else "own", context.settings)
     return store
 
 

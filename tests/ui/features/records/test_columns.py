@@ -6,13 +6,14 @@ import shutil
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, QSettings, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.records.reading.summarizer import BUDGET_OFFSETS
 from kafkalab.ui.bridge.saved_items import SavedItems
+from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.features.records.column_picker import ColumnPicker
 from kafkalab.ui.features.records.counts_popover import CountsPopover
 from kafkalab.ui.features.records.summary_header import HEIGHT, TITLE_HEIGHT
@@ -186,9 +187,22 @@ def test_chosen_columns_keep_the_selection_and_are_saved_for_their_topic(lab, tm
         live.wait(lambda: visible_paths(view)[3:] == ["key", "value.n", "size"])
 
 
+def settings_at(path):
+    return WindowSettings(QSettings(str(path), QSettings.Format.IniFormat))
+
+
+def test_a_width_that_release_1_5_saved_applies_until_the_columns_are_reset(qapp, tmp_path):
+    settings = settings_at(shutil.copy(Path(__file__).with_name("window-of-1.5.ini"), tmp_path / "window.ini"))
+    saved = SavedItems(tmp_path / "saved-items.json")
+    store = ColumnStore(None, saved, "own", settings)
+    assert store.widths("orders") == {"key": 333}
+    store.reset("orders")
+    assert store.widths("orders") == ColumnStore(None, saved, "own", settings).widths("orders") == {}
+
+
 def test_stored_columns_open_and_invalid_entries_are_skipped(qapp, tmp_path):
     path = shutil.copy(Path(__file__).with_name("saved-items-with-columns.json"), tmp_path / "saved-items.json")
-    store = ColumnStore(None, SavedItems(path), "own")
+    store = ColumnStore(None, SavedItems(path), "own", settings_at(tmp_path / "window.ini"))
     assert (store.paths("orders"), store.widths("orders")) == (("timestamp", "value.after.status"), {"timestamp": 150})
     assert (store.chosen("broken"), store.widths("broken")) == ((), {})
 
