@@ -222,6 +222,9 @@ def _format(part: str, given: str, message: str, registry: str, bootstrap: str, 
     flag, (name, _, subject) = f"--{part}-format", given.partition(":")
     try:
         address = parse_address(registry) if registry else None
+    except FormatError as error:
+        raise typer.BadParameter(str(error), param_hint="--schema-registry") from None
+    try:
         if address is None and name in (FormatKind.REGISTRY, FormatKind.AUTO):
             address = registry_of(bootstrap)
         if name == FormatKind.REGISTRY:

@@ -221,3 +221,9 @@ def test_an_empty_export_points_out_a_misspelled_field(cluster, field, is_typo):
     result = run(f"export - --topic sums-{field} $B --filter 'value.{field} > 100'", cluster)
     assert result.exit_code == 0
     assert ("value.total" in result.stderr) is is_typo
+
+
+def test_an_invalid_registry_is_blamed_on_its_own_option() -> None:
+    result = CliRunner().invoke(commands, ["export", "-", "--topic", "orders", "-b", "kafka.invalid:9092", "--schema-registry", "htp://a"])
+    assert result.exit_code == 2
+    assert "--schema-registry" in result.output and "--key-format" not in result.output
