@@ -8,7 +8,7 @@ from kafkalab.cluster.runs.environment import BOOTSTRAP
 
 _HOST: Final = "{host}"
 _PORT: Final = "{port}"
-_BOOTSTRAP_NAME: Final = re.compile(r".*BOOTSTRAP_?SERVERS?")
+_BOOTSTRAP_NAME: Final = re.compile(r".*BOOTSTRAP_?SERVERS?|BROKER_?LIST")
 _KAFKA: Final = r"(?:.*_)?(?:KAFKA|REDPANDA)_"
 _ADDRESS_NAME: Final = re.compile(
     rf"""{_KAFKA} (?:
@@ -24,6 +24,8 @@ _ADDRESS: Final = re.compile(r"""(?:\[[\w:.%]+\]|(?<![\w.-])[\w.-]+):\d{1,5}(?![
 """A host with its port, and not a user with a password."""
 _HOST_NAME: Final = re.compile(r"""(?<![\w.-])[\w.-]+(?=["']?(?:[\s,;\]]|/?$))""")
 _PLAIN_LIST: Final = re.compile(r"[\w.:, -]+")
+_SETTING: Final = re.compile(r"""(bootstrap[._-]?servers["']?\s*[=:]\s*["']?)[\w.-]+:\d+(?:,[\w.-]+:\d+)*""", re.IGNORECASE)
+"""Brokers among other settings, as in ``JAVA_TOOL_OPTIONS`` or ``SPRING_APPLICATION_JSON``."""
 _NO_ADDRESS: Final = re.compile(r"\d*|true|false|none|null", re.IGNORECASE)
 
 
@@ -41,7 +43,7 @@ def broker_templates(variables: Mapping[str, str]) -> dict[str, str]:
 def _template(name: str, value: str, *, has_port_variable: bool) -> str:
     is_bootstrap = _BOOTSTRAP_NAME.fullmatch(name) is not None
     if not (is_bootstrap or _ADDRESS_NAME.fullmatch(name) or _KAFKA_URL.match(value)):
-        return ""
+        return _SETTING.sub(rf"\1{BOOTSTRAP}", value) if _SETTING.search(value) else ""
     if _NO_ADDRESS.fullmatch(value) or BOOTSTRAP in value or value.startswith(("http://", "https://")):
         return ""
     has_port = _ADDRESS.search(value) is not None
