@@ -69,7 +69,7 @@ class TraceView(StageView):
         self.feed = trace_feed(context, self)
         self.cells = ColumnCells(context, self)
         self.picture = self.exported_picture = TracePicture(
-            context.cluster, lambda record: self.cells.fields(*record.position, record.leader_epoch)
+            context.cluster, lambda record: self.cells.fields(record.topic, record.partition, record.offset, record.leader_epoch)
         )
         self.cells.changed.connect(self.picture.invalidate)
         self.counts = TopicCounts(self.picture)
