@@ -218,7 +218,7 @@ class Controls:
     def _launch(self, saved: SavedRun, *, opens_page: bool) -> None:
         saved.is_starting = True
         # Any later, this could hide the failure of a service that starts together with this one.
-        if self._failure and self._context.stage.banner.text() == self._failure:
+        if self._shows_failure():
             self._context.stage.banner.dismiss()
         self._context.registry.refresh()
         self._context.jobs.start(
@@ -251,8 +251,16 @@ class Controls:
 
     def _tell_new(self, notices: Sequence[str]) -> None:
         if new := [notice for notice in notices if notice not in self._told_notices]:
-            self._context.tell(" ".join(map(tr_message, new)))
+            text = " ".join(map(tr_message, new))
+            if self._shows_failure():
+                self._failure = f"{self._failure} {text}"
+                self._context.tell(self._failure, error=True)
+            else:
+                self._context.tell(text)
         self._told_notices = notices
+
+    def _shows_failure(self) -> bool:
+        return bool(self._failure) and self._context.stage.banner.text() == self._failure
 
     def _fail(self, saved: SavedRun, error: Exception) -> None:
         saved.is_starting = False

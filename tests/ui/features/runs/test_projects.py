@@ -410,13 +410,13 @@ def test_a_failure_to_start_stays_visible_when_the_other_services_start(shop, mo
         if saved.spec.application == "billing":
             raise ProcfileError("billing cannot start")
         failure_is_shown.wait(60)
-        return prepare(saved, *arguments)
+        return prepare(saved, *arguments)._replace(notices=["A port is in use."])
 
     def script(user):
         yield lambda: "billing cannot start" in user.banner
         failure_is_shown.set()
         yield lambda: running(user) == {"mailer"}
-        assert "billing cannot start" in user.banner
+        assert "billing cannot start" in user.banner and "A port is in use." in user.banner
 
     monkeypatch.setattr("kafkalab.ui.features.runs.controls.prepare", prepare_only_mailer)
     use(shop, script, ("billing", "mailer"))
