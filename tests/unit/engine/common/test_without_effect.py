@@ -32,7 +32,13 @@ ENGINE = Path(kafkalab.engine.__file__).parent
 # These modules define settings, pass them on or change them at random, but do not use their values.
 NOT_READERS = ("common/config", "cluster", "simulation")
 # The code builds these setting names dynamically.
-COMPOSED = {"controller.quota.window.num", "controller.quota.window.size.seconds", "ssl.keystore.password", "ssl.truststore.password"}
+COMPOSED = {
+    "controller.quota.window.num",
+    "controller.quota.window.size.seconds",
+    "ssl.keystore.password",
+    "ssl.truststore.password",
+    "ssl.truststore.type",
+}
 
 
 @cache
