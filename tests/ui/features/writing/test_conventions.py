@@ -101,10 +101,12 @@ def test_a_copy_with_a_new_key_goes_to_that_keys_partition(live, topic):
     assert written(live, topic) == [(True, True)]
 
 
-def test_generating_starts_with_the_schemas_example(live, topic):
+def test_generating_starts_with_a_template_for_the_schema(live, topic):
     dialog = GenerateDialog(live.context, topic, None)
+    without_schema = dialog.record.value.text.toPlainText()
     dialog.present()
-    live.wait(lambda: "{{" not in dialog.record.value.text.toPlainText())
+    live.wait(lambda: dialog.record.value.text.toPlainText() != without_schema)
+    assert "{{" in dialog.record.value.text.toPlainText()
     dialog.count.setValue(10)
     dialog.rate.setValue(0)
     submit(live, dialog)
