@@ -98,7 +98,7 @@ class Literal:
 def is_same(left: Any, right: Any) -> bool:
     """Whether two fields are equal. An array also equals each of its elements."""
     if isinstance(left, list) != isinstance(right, list):
-        return any(_is_equal(one, other) for one in elements(left) for other in elements(right))
+        return any(_is_equal(element, other) for element in elements(left) for other in elements(right))
     return _is_equal(left, right)
 
 

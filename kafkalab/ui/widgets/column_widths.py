@@ -45,7 +45,8 @@ class ColumnWidths(QObject):
         super().__init__(table)
         self.fills_table = False
         """Whether all unused width goes to the growing column, or to all columns if none grows."""
-        self._table, self._header = table, table.horizontalHeader()
+        self._table = table
+        self._header = table.horizontalHeader()
         self._is_adjusting = False
         self.set_columns(columns, {})
         self._header.sectionResized.connect(self._resized)

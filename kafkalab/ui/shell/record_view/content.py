@@ -53,7 +53,10 @@ class RecordContent(QWidget):
         self.parts.idClicked.connect(self._show_part)
         self.forms.idClicked.connect(self._set_display_format)
 
-        self.tree, self.text, self.hex, self.changes = FieldTree(), QPlainTextEdit(), HexView(), ChangesView(context)
+        self.tree = FieldTree()
+        self.text = QPlainTextEdit()
+        self.hex = HexView()
+        self.changes = ChangesView(context)
         self.text.setReadOnly(True)
         self.text.setTabChangesFocus(True)
         self.text.setAccessibleName(tr("Text"))
@@ -75,7 +78,8 @@ class RecordContent(QWidget):
 
     def show_record(self, detail: Detail, query: RecordQuery | None = None) -> None:
         """Show a record. ``query`` is the one that listed it, if any."""
-        self.detail, record = detail, detail.record
+        self.detail = detail
+        record = detail.record
         self.changes.show_record(SourcedRecord(record, query or query_for(self._context, record.topic)))
         self.parts.button(HEADERS).setText(f"{tr('Headers')} {len(record.headers) or ''}".rstrip())
         self._show_part()
