@@ -160,7 +160,8 @@ def _run_command(
         _say(LEFTOVERS_NOTICE)
     if outcome.run_id and not is_quiet:
         advice = again if progress is None else None
-        _print_summary(cluster, outcome.run_id, started_ms=started_ms, repeated=outcome.repeating_warning, again=advice)
+        has_quit = outcome.status == 0 and foreground.end_requests.first is None
+        _print_summary(cluster, outcome.run_id, started_ms=started_ms, repeated=outcome.repeating_warning, again=advice, has_quit=has_quit)
     if progress is not None and not is_quiet:
         for text in progress.results_without_error:
             _say(text)
@@ -212,11 +213,13 @@ def _print_summary(
     started_ms: float | None,
     repeated: RepeatedLine | None = None,
     again: Callable[[str], str] | None = None,
+    has_quit: bool = False,
 ) -> None:
     """Print the summaries of a run's applications. A failure does not change the exit status.
 
     :param started_ms: when the command was first started. None for a log file, whose application may still be running.
     :param again: returns the command that steps an application through its records again.
+    :param has_quit: whether the command has exited with status 0, without being asked to.
     """
     from kafkalab.cluster.errors import HostError
     from kafkalab.testing.report import application_lines, for_terminal, needs_connection_hint, repeat_lines
@@ -238,7 +241,11 @@ def _print_summary(
         findings = [finding for finding in findings if finding.last_ms >= started_ms or not finding.is_resolved]
     reader = next((summary for summary in own if summary.reads), None)
     stepping_command = "" if again is None or reader is None else again(reader.part_of or reader.name)
-    lines = for_terminal([*application_lines(own, findings, stepping_command), *repeat_lines(repeated, own)])
+    lines = [*application_lines(own, findings, stepping_command), *repeat_lines(repeated, own)]
+    stepping_command = own_secrets().mask(stepping_command)
+    if has_quit and reader is not None and reader.lag and not any(stepping_command in line for line in lines):
+        lines.append(f"If it should have read on instead of exiting, run: {stepping_command}")
+    lines = for_terminal(lines)
     if started_ms is not None and needs_connection_hint(own):
         _say("\n".join([why_none_connected(applications, started_ms), *lines]))
     elif lines:

@@ -98,6 +98,7 @@ class Runner:
         """The latest start. After its end, a stop still reaches a service that it has left running."""
         self._waiter: threading.Thread | None = None
         self._will_restart = False
+        self._is_asked_to_end = False
         self._is_closed = False
         self.repeating_warning: RepeatedLine | None = None
         """What the program was still logging when it last ended, with secrets masked."""
@@ -153,7 +154,9 @@ class Runner:
         with self._starting:
             if self._is_closed or self.run.is_running:
                 return
+            self._is_asked_to_end = False
             fresh = replace(self.run, started_ms=wall_ms(), pid=None, pids=(), ended_ms=None, exit_status=None, failure="", kill_reason="")
+            fresh = replace(fresh, was_asked_to_end=False)
             try:
                 self._launch(self._prepare(), fresh)
             except (OSError, ValueError, HostError) as e:
@@ -185,6 +188,7 @@ class Runner:
 
     def forward(self, number: int) -> None:
         """Forward a signal to the program, unless it has already received it from the terminal."""
+        self._is_asked_to_end = True
         if (program := self._program) is not None:
             program.forward(number)
 
@@ -276,7 +280,7 @@ class Runner:
         with self._changed:
             was_stopped = self.run.state == "stopping"
             ended = replace(self.run, pids=program.pids, ended_ms=ended_ms, exit_status=status, kill_reason=program.kill_reason)
-            self._set(replace(ended, state="stopped" if was_stopped else "exited"))
+            self._set(replace(ended, state="stopped" if was_stopped else "exited", was_asked_to_end=self._is_asked_to_end))
             self._listener.on_end(self.run, will_restart=was_stopped and self._will_restart)
 
     def _report_interruption(self, program: Program, reading: OutputReading) -> None:

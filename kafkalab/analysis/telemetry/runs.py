@@ -89,6 +89,8 @@ class Run(ByFields):
     """Whether the latest start has printed too fast for all of its exceptions to be counted."""
     unsaved_output_reason: str = ""
     """Why some output of the latest start could not be saved, as when the disk is full."""
+    was_asked_to_end: bool = False
+    """Whether the latest start ended after Ctrl+C, or after another signal that was forwarded to it."""
 
     @property
     def kill_notice(self) -> str:
@@ -133,3 +135,4 @@ class RunStateChanged(Event):
     state: RunState
     exit_status: int | None = None
     kill_reason: KillReason = ""
+    was_asked_to_end: bool = False

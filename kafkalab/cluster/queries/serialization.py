@@ -104,6 +104,7 @@ _ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
         "kill_reason": "",
         "has_uncounted_output": False,
         "unsaved_output_reason": "",
+        "was_asked_to_end": False,
     },
     Trace: {"older_offsets": 0, "is_over_budget": False, "undecodable": 0},
     TracedException: {"is_record_proven": False},

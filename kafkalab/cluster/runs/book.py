@@ -315,7 +315,7 @@ class RunBook:
         if is_first or run.state != before.state or run.started_ms != before.started_ms:
             at_ms = min(now_ms, run.ended_ms) if is_first and run.ended_ms is not None else now_ms
             event = RunStateChanged(at_ms=at_ms, node_id=-1, run_id=run.id, name=run.name, state=run.state, exit_status=run.exit_status)
-            self._hub.emit(replace(event, kill_reason=run.kill_reason))
+            self._hub.emit(replace(event, kill_reason=run.kill_reason, was_asked_to_end=run.was_asked_to_end))
 
     def _wait_for(self, runner: _Runner, request: RunRequest, name: str, deadline: float) -> None:
         while runner.finished_request < request.number:

@@ -50,10 +50,10 @@ class FactCollector:
                 continue
             elif isinstance(event, ExceptionPrinted):
                 self._history.take_exception(event.exception, event.repeats, event.at_ms)
+            elif event.state == "stopped" or event.was_asked_to_end:
+                self._history.take_exit(None, event.at_ms)
             elif event.state == "exited":
                 self._history.take_exit(event.exit_status, event.at_ms)
-            elif event.state == "stopped":
-                self._history.take_exit(None, event.at_ms)
 
     def _follows_a_step(self, run: Run | None, at_ms: float) -> bool:
         """False if the program was started after the latest delivery, so that it cannot have received that record."""

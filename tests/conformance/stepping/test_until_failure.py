@@ -37,6 +37,9 @@ while True:
             100 // quantity
         elif mode == "hangs" and not quantity:
             time.sleep(1000)
+        elif mode == "quits" and not quantity:
+            consumer.close()
+            break
         elif not quantity:
             logging.error("no price")
         consumer.commit(message, asynchronous=False)
@@ -201,6 +204,28 @@ def test_a_clean_exit_after_an_interrupt_is_no_failure(lab, topic, program, tmp_
         finally:
             run.send_signal(signal.SIGINT)
         assert b"after the step" not in run.communicate()[1]
+    assert lab.steps(topic).failure is None
+
+
+def test_an_early_exit_with_status_0_gets_a_command_that_finds_the_record(lab, topic, program):
+    (advice,) = re.findall("run: (kafkalab .*)", printed_by("run", "--", *program, "quits"))
+    assert "--step-until-failure" in advice
+    lab.step_through(topic)
+    printed_by("run", "--step-until-failure", "--", *program, "quits")
+    failure = lab.steps(topic).failure
+    assert failure.fact.exit_status == 0 and names_offset_2(failure, topic)
+
+
+@pytest.mark.skipif(os.name == "nt", reason="Sends SIGINT")
+def test_a_clean_exit_after_an_interrupt_gets_no_advice(lab, topic, program, tmp_path):
+    (tmp_path / "billing.py").write_text("import signal; signal.signal(signal.SIGINT, lambda *_: exit())" + PROGRAM, encoding="utf-8")
+    command = [*KAFKALAB, "run", "--", *program, "hangs"]
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, start_new_session=True) as run:
+        try:
+            wait_for(lambda: any(each.partitions[0].committed == 2 for app in lab.applications(topic) for each in app.reads), "the commit")
+        finally:
+            run.send_signal(signal.SIGINT)
+        assert b"read on" not in run.communicate()[1]
 
 
 def test_a_hang_is_named_in_the_terminal(lab, topic, program, tmp_path):

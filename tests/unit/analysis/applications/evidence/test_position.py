@@ -11,7 +11,7 @@ from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException, RecordPosition, StackSample, StackSampled
 from kafkalab.cli.run import _print_summary
 from kafkalab.common.known_secrets import KnownSecrets
-from kafkalab.testing.incidents import earlier_exception_lines
+from kafkalab.testing.incidents import earlier_exception_lines, stepping_lines
 from kafkalab.testing.report import application_lines
 from kafkalab.ui.model.core.evidence import short_headline
 from tests.unit.analysis.applications.evidence.test_exceptions import CHF, HELD_CHF, LINE, REFUSED, Program, orders
@@ -312,3 +312,15 @@ def test_a_record_that_was_fetched_after_leaving_the_group_is_not_blamed(working
     working.cluster.now_ms += 300
     crash(program, [GOOD], [], REFUSED)
     assert 21 not in named(working)
+
+
+def test_a_stall_without_a_stack_sample_gets_the_command_that_steps(working, program):
+    assert not stepping_lines(working.summary, "COMMAND")
+    working.write(*orders("EUR", "CHF", "EUR"))
+    working.fetch()
+    working.commit(21)
+    working.run(120)
+    summary = replace(working.summary, findings=tuple(working.findings.values()))
+    assert [finding.kind for finding in summary.findings] == ["no-progress"]
+    (line,) = stepping_lines(summary, "COMMAND")
+    assert line.endswith("COMMAND")
