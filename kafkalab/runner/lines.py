@@ -18,6 +18,8 @@ _CONTROLS: Final = re.compile(
     r"|\x1b[ -/]*[0-~]"
     r"|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ufeff]"
 )
+_ECHOED_INTERRUPTS: Final = re.compile(r"\A(?:\^C)+")
+"""A terminal echoes Ctrl+C without a line break, so it would hide how the program's next line begins."""
 _UTF8_CONTINUATIONS: Final = bytes(range(0x80, 0xC0))
 
 
@@ -100,7 +102,9 @@ class LineSplitter:
             text = codecs.utf_8_decode(data.lstrip(_UTF8_CONTINUATIONS), "strict", False)[0] if self._is_tail else data.decode()
         except UnicodeDecodeError:
             text = decode_legacy(data, self._encodings)
-        return text if text.isprintable() else _CONTROLS.sub("", text).replace("\r", "")
+        if not text.isprintable():
+            text = _CONTROLS.sub("", text).replace("\r", "")
+        return _ECHOED_INTERRUPTS.sub("", text) if text.startswith("^C") else text
 
 
 def _latest_lines(output: BufferedOutput) -> BufferedOutput:

@@ -85,8 +85,7 @@ class PythonTrace(Trace):
         self.heading_lines = len(before) - len(lines) + 1
         heading = lines.pop()
         self._text.add(heading)
-        # A terminal echoes Ctrl+C as ^C.
-        lead = heading.partition(_HEADING)[0].removeprefix("^C").removesuffix("Exception Group ").strip(" +|╭─")
+        lead = heading.partition(_HEADING)[0].removesuffix("Exception Group ").strip(" +|╭─")
         self.log_line = lead or (lines[-1] if lines else "")
 
     def read(self, line: str, undecided: Sequence[str]) -> Step:

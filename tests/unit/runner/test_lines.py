@@ -82,3 +82,8 @@ def test_only_the_latest_lines_are_read() -> None:
     assert len(lines) == LINES_MAX + 1
     assert lines[0].omitted_bytes == 50 * 4 + 10 * 2 - 1
     assert lines[-1].text == "last"
+
+
+@pytest.mark.parametrize(("printed", "text"), [(b"^CERROR lost", "ERROR lost"), (b"^C^CERROR lost", "ERROR lost"), (b"CN=^C", "CN=^C")])
+def test_the_echo_of_ctrl_c_is_not_part_of_the_next_line(printed: bytes, text: str) -> None:
+    assert texts(LineSplitter("stderr").split(output(printed + b"\r\n"))) == [text]
