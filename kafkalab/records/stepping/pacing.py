@@ -40,6 +40,8 @@ class Pacing:
     waiting_since_ms: float | None = None
     work_s: tuple[float, ...] = ()
     """How long the program went on printing or writing after each of the first steps."""
+    awaits_trace: bool = False
+    """Whether an error line has just appeared, so that no further step is taken."""
 
     @property
     def stops_at_failure(self) -> bool:

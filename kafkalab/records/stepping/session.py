@@ -31,6 +31,8 @@ SEARCH_S: Final = 0.15
 """How long one round may look for the next match while continuing. Commands wait meanwhile."""
 STALLED_MS: Final = 500
 """A step that is not fetched for this long does not keep back the steps in the partitions that are being fetched."""
+TRACE_WAIT_MS: Final = 1_000
+"""An error line is read at once, but a stack trace below it only after a silence. That trace can widen the range of records."""
 
 
 def position_of(record: ListedRecord) -> RecordPosition:
@@ -270,6 +272,8 @@ class Session:
     def is_step_due(self) -> bool:
         if self.pacing is None or not self.pacing.is_due(self._wall_ms(), knows_all_partitions=self.knows_all_partitions):
             return False
+        if self.pacing.awaits_trace:
+            return False
         latest = self.pacing.latest
         return latest is None or latest.is_withdrawn or not self.lulls.awaits(latest)
 
@@ -291,7 +295,11 @@ class Session:
             self._changes += before != self.lulls.found
         if not self.pacing.stops_at_failure:
             return None
-        if (failure := first_failure(self.history, self.pacing.after_step)) is not None:
+        failure = first_failure(self.history, self.pacing.after_step)
+        self.pacing.awaits_trace = failure is not None and failure.kind == "line" and self._wall_ms() < failure.fact.at_ms + TRACE_WAIT_MS
+        if self.pacing.awaits_trace:
+            return None
+        if failure is not None:
             pause_s = self.pacing.slower_pause_s
             if pause_s is not None and failure.has_several_records and failure.fact.exit_status != 0:
                 records = with_earlier_steps(self.history, failure, int(PASS_S / pause_s))

@@ -5,7 +5,7 @@ from itertools import pairwise
 import pytest
 
 from kafkalab.analysis.stepping.lulls import PATIENCE_MS
-from kafkalab.analysis.telemetry.evidence import RecordPosition
+from kafkalab.analysis.telemetry.evidence import OffsetRange, PrintedException, RecordPosition
 from kafkalab.records.stepping.pacing import CATCH_UP_S, PAUSE_S_MAX, PAUSE_S_MIN, SLOWER_PAUSE_S_MAX, Pacing
 from tests.unit.records.stepping.stage import TOPIC
 
@@ -92,7 +92,7 @@ def test_an_error_before_the_slow_steps_does_not_stop_them(stage, process):
         run_to(stage, process, count)
         assert stage.session.failure is None
         print_error(stage, count - 1)
-    run(stage, 1)
+    run(stage, 30)
     assert stage.session.failure.step.record.offset == 4
 
 
@@ -142,3 +142,16 @@ def test_the_slowest_pass_offers_no_other():
     pacing = Pacing(0, SLOWER_PAUSE_S_MAX)
     pacing.take_step(None, 3)
     assert pacing.slower_pause_s is None
+
+
+def test_an_error_line_waits_for_the_stack_trace_of_its_task(stage, process):
+    run_to(stage, process, 4)
+    history = stage.session.history
+    for step in history.steps:
+        history.take_commit(RecordPosition(TOPIC, 0, step.record.offset + 1), step.delivered_ms + 1)
+    print_error(stage, 3)
+    run(stage, 5)
+    history.take_exception(PrintedException("KeyError", "'email'", "python", text="asyncio/tasks.py"), 1, history.steps[3].delivered_ms + 2)
+    run(stage, 30)
+    assert process.offsets == [0, 1, 2, 3]
+    assert stage.session.failure.records == (OffsetRange(TOPIC, 0, 0, 4),)
