@@ -244,6 +244,22 @@ def test_a_hang_is_named_in_the_terminal(lab, topic, program, tmp_path):
     assert re.search(f'{topic}-0 offset 7: .*"quantity": 0', printed)
 
 
+@pytest.mark.skipif(os.name == "nt", reason="Sends SIGINT")
+def test_ctrl_c_locates_a_hang_while_stepping(lab, topic, program, tmp_path):
+    write(lab, topic, [5, 6, 7, 0, 8])
+    lab.set_offsets(topic, {f"{topic}-0": 3})
+    log = tmp_path / "output.log"
+    with log.open("wb") as file:
+        command = [*KAFKALAB, "run", "--step-until-failure", "--", *program, "hangs"]
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file, start_new_session=True) as run:
+            try:
+                wait_for(lambda: b"stayed that way" in log.read_bytes(), "the note")
+            finally:
+                run.send_signal(signal.SIGINT)
+    (summary,) = lab.applications(topic)
+    assert PROGRAM.splitlines()[summary.stack.location.line - 1].strip() == "time.sleep(1000)"
+
+
 def test_exec_names_the_step_and_lets_the_program_finish(program):
     done = subprocess.run([*KAFKALAB, "exec", "--fast", "--step-until-failure", "--", *program, "seeds"], capture_output=True, check=False)
     assert done.returncode == 0, done.stderr

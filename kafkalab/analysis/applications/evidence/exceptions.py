@@ -289,11 +289,12 @@ def _strength(link: Link) -> tuple[bool, ...]:
 
 
 def _may_have_stalled(instance: Instance, sample: StackSample) -> bool:
-    """Before its first commit, the brokers cannot tell a consumer that hangs from one that never commits."""
+    """Before its first commit, and while it is stepping, the brokers cannot tell that a consumer hangs."""
     if instance.halted_ms >= instance.last_ms - AUTO_COMMIT_MS:
         return True
     holds_records = any(progress.uncommitted for _, progress in partitions_read_by(instance))
-    return holds_records and not instance.advanced_ms and "joined" in instance.milestones and _POLL.search(sample.text) is None
+    is_quiet = instance.advanced_ms <= max(0, instance.last_ms - AUTO_COMMIT_MS)
+    return holds_records and is_quiet and "joined" in instance.milestones and _POLL.search(sample.text) is None
 
 
 def _share_error_lines(output: _Output) -> None:
