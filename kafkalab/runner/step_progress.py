@@ -48,8 +48,11 @@ class StepProgress:
 
     @property
     def results_without_error(self) -> list[str]:
-        """What it has found that an application's summary lacks: a hang, or an exit with status 0."""
-        texts = [lull.text for lull in self._lulls if lull.is_lasting]
+        """What it has found that an application's summary lacks: a hang, an exit with status 0, or a lull before the failure.
+
+        An error can be printed only when a later record arrives, so the lull may name the record that the failure does not.
+        """
+        texts = [lull.text for lull in self._lulls if lull.is_lasting or self.failure is not None]
         if self.failure is not None and self.failure.fact.exit_status == 0:
             texts.append(failure_sentences(self.failure))
         return texts
