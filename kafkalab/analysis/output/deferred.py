@@ -5,8 +5,10 @@ from typing import Final
 
 from kafkalab.analysis.telemetry.evidence import PrintedException
 
+UNAWAITED_TASK: Final = "future: <"
+"""How asyncio begins the line above the trace of a task that nobody has awaited. That trace has none of asyncio's frames."""
 _WORKERS: Final = {
-    "python": re.compile(r"concurrent[/\\]futures|multiprocessing[/\\]|threading\.py|asyncio[/\\]"),
+    "python": re.compile(rf"concurrent[/\\]futures|multiprocessing[/\\]|threading\.py|asyncio[/\\]|^{UNAWAITED_TASK}"),
     "java": re.compile(r"java\.util\.concurrent\.|java\.util\.TimerThread|java\.lang\.(?:Virtual)?Thread\.run"),
     # Nothing in a trace shows that its promise was not awaited, except that the library's frames are missing.
     "node": re.compile(r"\n\s++at "),

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
+from kafkalab.analysis.output.deferred import UNAWAITED_TASK
 from kafkalab.analysis.output.frames import Frame, is_own_line
 from kafkalab.analysis.output.log_lines import reports_failure, starts_entry
 from kafkalab.analysis.output.trace import Cause, Step, Trace
@@ -84,6 +85,8 @@ class PythonTrace(Trace):
         self._has_heading = True
         self.heading_lines = len(before) - len(lines) + 1
         heading = lines.pop()
+        if lines and lines[-1].startswith(UNAWAITED_TASK):
+            self._text.add(lines[-1])
         self._text.add(heading)
         lead = heading.partition(_HEADING)[0].removesuffix("Exception Group ").strip(" +|╭─")
         self.log_line = lead or (lines[-1] if lines else "")

@@ -7,6 +7,7 @@ import pytest
 from kafkalab.analysis.applications.evidence.suites import is_test_command
 from kafkalab.analysis.findings.diagnoses.progress import QuitsAfterBatch
 from kafkalab.analysis.output.deferred import is_deferred
+from kafkalab.analysis.output.text_reader import read_text
 from kafkalab.analysis.proof import ALREADY_COMMITTED
 from kafkalab.analysis.recording.contents import frame_without_contents
 from kafkalab.analysis.recording.frames import RecordedFrame, encode_frame
@@ -125,6 +126,12 @@ def test_commits_do_not_bound_a_worker(working, program, exception):
 )
 def test_which_traces_are_a_workers(language, text, expected):
     assert is_deferred(PrintedException("Error", "x", language, text=text)) is expected
+
+
+@pytest.mark.parametrize(("above", "expected"), [("future: <Task finished name='Task-2'>", True), ("ERROR no mail was sent", False)])
+def test_a_task_that_nobody_awaits_is_a_worker(above, expected):
+    trace = 'Traceback (most recent call last):\n  File "/shop/mail.py", line 8, in notify\n    send(user["email"])\nKeyError: \'email\''
+    assert is_deferred(read_text(f"{above}\n{trace}")) is expected
 
 
 @pytest.mark.parametrize(
