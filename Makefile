@@ -41,7 +41,7 @@ help:
 	@echo "make oracle           Test against Apache Kafka (requires a JDK and Maven)"
 	@echo "make oracle-previous  Test against Apache Kafka 4.3 nodes and clients"
 	@echo "make kafka-tests      Run Apache Kafka's own tests on KafkaLab's nodes (ARGS='--help')"
-	@echo "make released-tests   Run release 1.5's tests of the public API against this code"
+	@echo "make released-tests   Run the releases' tests of the public API against this code"
 	@echo "make simulate         Simulate thousands of failovers in virtual time"
 	@echo "make check            Run ruff, mypy --strict and import-linter"
 	@echo "make format           Format the code and apply ruff's fixes"
