@@ -138,7 +138,7 @@ class HeadlessProject(RunListener):
         if run.kill_reason:
             self._console.say(run.name, run.kill_notice)
         if run.is_running:
-            self._console.say(run.name, f"started with pid {run.pid}")
+            self._console.say(run.name, f"started with pid {run.pid}", has_ended=False)
         elif run.state == "stopped":
             self._console.say(run.name, "stopped")
         else:

@@ -39,10 +39,10 @@ class Console:
         self._thread = threading.Thread(target=self._print_all, name="kafkalab-console", daemon=True)
         self._thread.start()
 
-    def say(self, name: str, text: str) -> None:
-        """Print a notice about a service, after everything that it has printed."""
+    def say(self, name: str, text: str, *, has_ended: bool = True) -> None:
+        """Print a notice about a service, after its lines so far. While it runs, an unfinished line waits for its rest."""
         with self._lock:
-            self._print(name, ends_line=True)
+            self._print(name, ends_line=has_ended)
             self._write(f"{self._prefixes[name]} [{escape_controls(text)}]\n")
 
     def close(self) -> None:

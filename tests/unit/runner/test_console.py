@@ -45,3 +45,16 @@ def test_a_prompt_appears_while_another_service_keeps_printing():
             return "web | Continue?\n" in printed
 
         wait_for(has_prompt, "the prompt")
+
+
+@pytest.mark.parametrize(
+    ("has_ended", "lines"), [(False, ["web | [notice]", "web | one two"]), (True, ["web | one", "web | [notice]", "web |  two"])]
+)
+def test_only_a_notice_about_its_end_cuts_a_services_line(monkeypatch, has_ended, lines):
+    printed = []
+    monkeypatch.setattr(console_module, "SILENCE_S", 3_600)
+    with closing(Console(["web"], printed.append, has_colors=False)) as console:
+        console.buffers["web"].append(b"one")
+        console.say("web", "notice", has_ended=has_ended)
+        console.buffers["web"].append(b" two\n")
+    assert "".join(printed).splitlines() == lines
