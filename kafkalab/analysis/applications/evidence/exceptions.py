@@ -293,8 +293,9 @@ def _may_have_stalled(instance: Instance, sample: StackSample) -> bool:
     if instance.halted_ms >= instance.last_ms - AUTO_COMMIT_MS:
         return True
     holds_records = any(progress.uncommitted for _, progress in partitions_read_by(instance))
-    is_quiet = instance.advanced_ms <= max(0, instance.last_ms - AUTO_COMMIT_MS)
-    return holds_records and is_quiet and "joined" in instance.milestones and _POLL.search(sample.text) is None
+    is_quiet_in_steps = bool(instance.steps) and instance.advanced_ms <= instance.last_ms - AUTO_COMMIT_MS
+    may_hang = not instance.advanced_ms or is_quiet_in_steps
+    return holds_records and may_hang and "joined" in instance.milestones and _POLL.search(sample.text) is None
 
 
 def _share_error_lines(output: _Output) -> None:

@@ -216,6 +216,13 @@ def test_the_traceback_of_ctrl_c_locates_a_hang(working, program, step, stack):
     assert ("--stacks" in summary_text(working)) is (stack is not None)
 
 
+def test_ctrl_c_between_two_rare_commits_is_no_hang(working, program):
+    working.run(8, working.receive)
+    working.event(StackSampled, node_id=-1, pid=4321, sample=INTERRUPTION)
+    program.end(130)
+    assert working.summary.stack is None
+
+
 @pytest.mark.parametrize(
     ("commits", "exception"),
     [
