@@ -6,7 +6,7 @@ from typing import Final
 from kafkalab.analysis.telemetry.evidence import PrintedException
 
 UNAWAITED_TASK: Final = "future: <"
-"""How asyncio begins the line above the trace of a task that nobody has awaited. That trace has none of asyncio's frames."""
+"""How asyncio begins the line above the trace of a task that the program never awaited. That trace has no frame of asyncio."""
 _WORKERS: Final = {
     "python": re.compile(rf"concurrent[/\\]futures|multiprocessing[/\\]|threading\.py|asyncio[/\\]|^{UNAWAITED_TASK}"),
     "java": re.compile(r"java\.util\.concurrent\.|java\.util\.TimerThread|java\.lang\.(?:Virtual)?Thread\.run"),

@@ -228,34 +228,28 @@ def test_a_clean_exit_after_an_interrupt_gets_no_advice(lab, topic, program, tmp
         assert b"read on" not in run.communicate()[1]
 
 
-def test_a_hang_is_named_in_the_terminal(lab, topic, program, tmp_path):
+def step_until_it_hangs(lab, topic, program, log, end_signal):
     write(lab, topic, [5, 6, 7, 0, 8])
     lab.set_offsets(topic, {f"{topic}-0": 3})
-    log = tmp_path / "output.log"
-    with log.open("wb") as file:
-        command = [*KAFKALAB, "run", "--step-until-failure", "--", *program, "hangs"]
-        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file) as run:
-            try:
-                wait_for(lambda: b"stayed that way" in log.read_bytes(), "the note")
-            finally:
-                run.terminate()
-    printed = log.read_text(encoding="utf-8")
-    assert f"after the step that delivered offset 7 of {topic}-0. It has stayed" in printed
-    assert re.search(f'{topic}-0 offset 7: .*"quantity": 0', printed)
-
-
-@pytest.mark.skipif(os.name == "nt", reason="Sends SIGINT")
-def test_ctrl_c_locates_a_hang_while_stepping(lab, topic, program, tmp_path):
-    write(lab, topic, [5, 6, 7, 0, 8])
-    lab.set_offsets(topic, {f"{topic}-0": 3})
-    log = tmp_path / "output.log"
     with log.open("wb") as file:
         command = [*KAFKALAB, "run", "--step-until-failure", "--", *program, "hangs"]
         with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file, start_new_session=True) as run:
             try:
                 wait_for(lambda: b"stayed that way" in log.read_bytes(), "the note")
             finally:
-                run.send_signal(signal.SIGINT)
+                run.send_signal(end_signal)
+    return log.read_text(encoding="utf-8")
+
+
+def test_a_hang_is_named_in_the_terminal(lab, topic, program, tmp_path):
+    printed = step_until_it_hangs(lab, topic, program, tmp_path / "output.log", signal.SIGTERM)
+    assert f"after the step that delivered offset 7 of {topic}-0. It has stayed" in printed
+    assert re.search(f'{topic}-0 offset 7: .*"quantity": 0', printed)
+
+
+@pytest.mark.skipif(os.name == "nt", reason="Sends SIGINT")
+def test_ctrl_c_locates_a_hang_while_stepping(lab, topic, program, tmp_path):
+    step_until_it_hangs(lab, topic, program, tmp_path / "output.log", signal.SIGINT)
     (summary,) = lab.applications(topic)
     assert PROGRAM.splitlines()[summary.stack.location.line - 1].strip() == "time.sleep(1000)"
 

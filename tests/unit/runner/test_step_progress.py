@@ -22,12 +22,12 @@ def test_it_says_that_it_waits_for_a_program_that_does_not_fetch(monkeypatch):
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("has_failed", [True, False])
-def test_a_lull_before_a_failure_is_repeated_at_the_end(has_failed):
+@pytest.mark.parametrize(("has_failed", "repeated"), [(True, ["fewer writes"]), (False, [])])
+def test_a_lull_before_a_failure_is_repeated_at_the_end(has_failed, repeated):
     step = Step(2, SteppedRecord("orders", 0, 19, 0, None, None), delivered_ms=1.0)
     failure = StepFailure(step, StepFact("printed", 2.0, "Delivery failed", is_error=True), (step.record.position.as_range(),))
     lull = Lull("fewer writes", (step.record._replace(offset=18),), is_lasting=False)
     steps = Steps("billing", failure=failure if has_failed else None, lulls=(lull,))
     progress = step_progress.StepProgress(lambda: steps, lambda text: None, lambda: None)
     progress.close()
-    assert progress.results_without_error == ([lull.text] if has_failed else [])
+    assert progress.results_without_error == repeated
