@@ -1,7 +1,9 @@
-"""Tests that results keep the positions of their fields, and that no key becomes required in an HTTP argument."""
+"""Tests that results keep the positions of their fields, and that an HTTP argument has the defaults of its Python class."""
 
+import inspect
 import json
 
+import msgspec
 import pytest
 
 from kafkalab import Finding, LedgerEntry, Trace, TracedReader, TracedRecord
@@ -37,14 +39,32 @@ def test_a_named_tuple_keeps_the_positions_of_its_fields(result_type):
 
 
 @pytest.mark.parametrize("result_type", [Finding, LedgerEntry, Trace, TracedReader, TracedRecord])
-def test_a_result_that_is_also_an_http_argument_requires_no_new_key(result_type):
+def test_a_result_that_is_also_an_argument_requires_no_new_field(result_type):
+    parameters = inspect.signature(result_type).parameters.values()
+    required = {parameter.name for parameter in parameters if parameter.default is parameter.empty}
+    assert required <= set(RELEASED_FIELDS[result_type].split())
+
+
+@pytest.mark.parametrize("result_type", [Finding, LedgerEntry, Trace, TracedReader, TracedRecord])
+def test_the_schema_of_a_result_promises_all_its_fields(result_type):
     schema = openapi_document()["components"]["schemas"][result_type.__name__]
-    assert set(schema["required"]) == set(RELEASED_FIELDS[result_type].split())
+    assert schema["required"] == list(inspect.signature(result_type).parameters)
 
 
 def test_a_released_finding_is_accepted_over_http():
     arguments = convert_arguments(QUERIES["requests_of"], {"finding": json.loads(RELEASED_FINDING)})
     assert arguments["finding"].application == "billing.py"
+
+
+def test_a_field_that_an_http_argument_leaves_out_has_its_default():
+    arguments = convert_arguments(QUERIES["trace_activity"], {"trace": {"subject": {"value": "A-17"}, "searched": 7}})
+    trace = arguments["trace"]
+    assert (trace.subject.value, trace.subject.record, trace.searched, trace.records) == ("A-17", None, 7, ())
+
+
+def test_an_http_argument_needs_each_field_without_a_default():
+    with pytest.raises(msgspec.ValidationError, match="subject"):
+        convert_arguments(QUERIES["trace_activity"], {"trace": {"searched": 7}})
 
 
 def test_no_schema_is_named_after_its_module():

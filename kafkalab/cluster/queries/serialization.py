@@ -5,7 +5,8 @@ msgspec's default representation in three cases. Named tuples become objects ins
 string such as ``"orders-0"``. The classes in ``_CONVERSIONS`` have a custom representation.
 
 An object has a key for each field and for each public property, so every attribute has the same name in JSON as in Python. Fields cannot be
-renamed, because recordings store their names, so a property often provides the documented name. Properties are ignored in arguments.
+renamed, because recordings store their names, so a property often provides the documented name. Properties are ignored in arguments,
+which may also leave out a field that has a default, as in Python.
 """
 
 import dataclasses
@@ -21,11 +22,7 @@ from kafkalab.analysis.ledger.statement import ApplicationLedgers, LedgerCount
 from kafkalab.analysis.log_cells import Cells
 from kafkalab.analysis.requests.export import ExportedRow, exported_row
 from kafkalab.analysis.requests.row import Row
-from kafkalab.analysis.telemetry.evidence import ExceptionSummary
-from kafkalab.analysis.telemetry.findings import Finding
 from kafkalab.analysis.telemetry.ledger import LedgerEntry
-from kafkalab.analysis.telemetry.runs import Run
-from kafkalab.analysis.trace.results import Trace, TracedException, TracedReader, TracedRecord
 from kafkalab.analysis.why.chain import Chain
 from kafkalab.cluster.command import Command, Settings
 from kafkalab.cluster.nodes.rule_control import AddedRule
@@ -86,32 +83,8 @@ _CONVERSIONS: Final[Mapping[type, _Conversion]] = {
 }
 """The classes that have a custom JSON representation. They can be used in results, but not in arguments."""
 
-_ADDED_FIELDS: Final[Mapping[type, Mapping[str, object]]] = {
-    ExceptionSummary: {"observations": ()},
-    Finding: {
-        "other_application": "",
-        "lesson": "",
-        "skipped": None,
-        "exception": None,
-        "instances": (),
-        "candidates": (),
-        "is_record_proven": False,
-    },
-    Run: {
-        "container": "",
-        "previous_exit_status": None,
-        "ran_out_of_memory": False,
-        "kill_reason": "",
-        "has_uncounted_output": False,
-        "unsaved_output_reason": "",
-        "was_asked_to_end": False,
-    },
-    Trace: {"older_offsets": 0, "is_over_budget": False, "undecodable": 0},
-    TracedException: {"is_record_proven": False},
-    TracedReader: {"skip_reason": "", "exception": None, "drop_reason": ""},
-    TracedRecord: {"uncertain_originals": (), "replaced_originals": (), "fields": ()},
-}
-"""The defaults of fields that were added after a release. A program may pass what that release returned as an argument."""
+HAS_DEFAULT: Final = "x-has-default"
+"""Marks the schema of a field that an argument may leave out, although every result has it."""
 
 
 class _JsonObject(msgspec.Struct, forbid_unknown_fields=True):
@@ -193,14 +166,20 @@ def _json_type(hint: Any) -> Any:
 @cache
 def _object_type(cls: type) -> type:
     hints = get_type_hints(cls)
-    defaults = _ADDED_FIELDS.get(cls, {})
-    fields: list[Any] = [(name, _json_type(hints[name]), defaults.get(name, msgspec.NODEFAULT)) for name in _field_names(cls)]
+    parameters = inspect.signature(cls).parameters
+    fields: list[Any] = []
+    for name in _field_names(cls):
+        hint = _json_type(hints[name])
+        if parameters[name].default is inspect.Parameter.empty:
+            fields.append((name, hint))
+        else:
+            fields.append((name, Annotated[hint, msgspec.Meta(extra_json_schema={HAS_DEFAULT: True})], msgspec.UNSET))
     for name, getter in _properties(cls).items():
         about = msgspec.Meta(description=inspect.getdoc(getter), extra_json_schema={"readOnly": True})
-        hint: Any = Annotated[_json_type(get_type_hints(getter)["return"]), about]
+        hint = Annotated[_json_type(get_type_hints(getter)["return"]), about]
         fields.append((name, hint, msgspec.UNSET))
     namespace = {"python_type": cls, "__doc__": cls.__doc__}
-    return msgspec.defstruct(cls.__name__, fields, bases=(_JsonObject,), module=cls.__module__, namespace=namespace)
+    return msgspec.defstruct(cls.__name__, fields, bases=(_JsonObject,), module=cls.__module__, namespace=namespace, kw_only=True)
 
 
 def _json_value(value: object) -> object:
@@ -226,7 +205,8 @@ def _json_value(value: object) -> object:
 def _python_value(value: Any) -> Any:
     if isinstance(value, _JsonObject):
         derived = _properties(value.python_type)
-        return value.python_type(**{name: _python_value(getattr(value, name)) for name in value.__struct_fields__ if name not in derived})
+        given = {name: item for name, item in msgspec.structs.asdict(value).items() if item is not msgspec.UNSET and name not in derived}
+        return value.python_type(**_python_value(given))
     if isinstance(value, dict):
         return {key: _python_value(item) for key, item in value.items()}
     if isinstance(value, list | tuple):

@@ -5,7 +5,7 @@ from typing import Any
 
 import msgspec
 
-from kafkalab.cluster.queries.serialization import arguments_type
+from kafkalab.cluster.queries.serialization import HAS_DEFAULT, arguments_type
 from kafkalab.lab.control.arguments import TextCommand
 from kafkalab.lab.control.operations import OPERATIONS, PREFIX, Operation
 from kafkalab.version import __version__
@@ -31,6 +31,8 @@ def openapi_document() -> _Json:
     for operation in OPERATIONS.values():
         types += [arguments_type(operation.definition), operation.result_type]
     references, components = msgspec.json.schema_components(types, ref_template="#/components/schemas/{name}")
+    for component in components.values():
+        _require_fields_with_defaults(component)
     schemas = dict(zip(types, references, strict=True))
     failure = {"description": "The request was rejected or the operation failed.", "content": _json(schemas[Error])}
 
@@ -68,6 +70,13 @@ def openapi_document() -> _Json:
         "paths": {**paths, f"{PREFIX}/text": {"post": text}},
         "components": {"schemas": components, "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}}},
     }
+
+
+def _require_fields_with_defaults(schema: _Json) -> None:
+    """A result has all its fields, so a generated client need not check for them."""
+    for name, field in schema.get("properties", {}).items():
+        if field.pop(HAS_DEFAULT, False):
+            schema["required"].append(name)
 
 
 def _json(schema: _Json) -> _Json:
