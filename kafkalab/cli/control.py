@@ -153,11 +153,10 @@ def _environment(client: ControlClient, *, as_json: bool, as_exports: bool) -> s
 
     info = client.post("info")
     variables = {"KAFKA_BOOTSTRAP_SERVERS": info["bootstrap_servers"], URL_VARIABLE: client.url, TOKEN_VARIABLE: client.token}
-    # A cluster of an earlier version does not report all addresses.
     variables |= address_variables(
-        zookeeper=info.get("zookeeper_connect", ""),
-        schema_registry=info.get("schema_registry_url", ""),
-        connect=info.get("connect_url", ""),
+        zookeeper=info["zookeeper_connect"],
+        schema_registry=info["schema_registry_url"],
+        connect=info["connect_url"],
     )
     if as_json:
         return json.dumps(variables)

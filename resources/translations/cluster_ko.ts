@@ -3095,8 +3095,8 @@
       <translation>값이 #으로 시작하는데, dotenv 라이브러리는 이를 주석으로 처리합니다. 빈 값은 {name}="" 형식으로 쓰세요.</translation>
     </message>
     <message>
-      <source>$$ stays $$, but KafkaLab 1.4 read it as $. Put the value in single quotes, exactly as it is meant.</source>
-      <translation>$$는 그대로 $$입니다. KafkaLab 1.4는 이를 $로 읽었습니다. 의도한 값 그대로 작은따옴표로 감싸세요.</translation>
+      <source>$$ stays $$, but Docker Compose reads it as $. Put the value in single quotes, exactly as it is meant.</source>
+      <translation>$$는 그대로 $$입니다. Docker Compose는 이를 $로 읽습니다. 의도한 값 그대로 작은따옴표로 감싸세요.</translation>
     </message>
     <message>
       <source>{path}, line {number}: {problem}</source>

@@ -861,8 +861,7 @@ def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
     nodes: dict[str, dict[str, object]] = {}
     for node in cluster.nodes:
         entry: dict[str, object] = {"roles": sorted(node.roles)}
-        # Older KafkaLab versions expect broker_port to be the port of the user-configured listener, so skip the extra listener for local
-        # clients.
+        # In this format, broker_port is the port of the user-configured listener, so skip the extra listener for local clients.
         asked_for = [listener.port for listener in node.broker_listeners if listener.name != OWN_LISTENER]
         if asked_for:
             entry["broker_port"] = asked_for[0]

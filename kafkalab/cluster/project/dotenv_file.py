@@ -99,7 +99,7 @@ class _Reader:
         """Spell a dollar sign so that Compose's expansion gives it the meaning that it has here."""
         name = found["bare"] or found["braced"]
         if found["doubled"]:
-            text = translatable("$$ stays $$, but KafkaLab 1.4 read it as $. Put the value in single quotes, exactly as it is meant.")
+            text = translatable("$$ stays $$, but Docker Compose reads it as $. Put the value in single quotes, exactly as it is meant.")
             self._note(statement.line_number, text)
             return "$$$$"
         if found.lastgroup == "before_escape":
