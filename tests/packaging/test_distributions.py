@@ -18,7 +18,7 @@ LOWEST = ("--resolution", "lowest-direct")
 COMMON_PINS = ("fastapi==0.115.0", "psutil==5.9.8", "msgspec==0.21.0", "protobuf==6.31.1")
 TEST_TOOLS = (
     *("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "syrupy", "hypothesis", "trustme", "fastavro", "kafka-python"),
-    *("jmespath", "lark", "markdown-it-py", "msgpack", "numpy"),
+    *("msgpack", "numpy"),
     # The schemaregistry extra of confluent-kafka would upgrade cryptography.
     *("authlib", "cachetools", "httpx", "requests"),
 )
@@ -32,6 +32,15 @@ DIFFER_AT_LOWER_BOUNDS = (
     "(test_schemas_accepted_by_protoc and 2024)",  # Edition 2024 needs grpcio-tools 1.81.
     "test_the_window_does_not_open",  # The app is not installed.
 )
+SEARCH = """
+from kafkalab import Lab
+
+with Lab(brokers=1) as lab:
+    lab.create_topic("orders")
+    lab.produce("orders", {"total": 120})
+    assert len(lab.wait_for_records("orders", "value.total > 100")) == 1
+    assert lab.find_records("orders", "value.total < 0") == []
+"""
 NO_ANSWER = re.compile(r"Failed to (fetch|download)|error sending request|Request failed|timed out|network was disabled", re.IGNORECASE)
 
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(3 * INSTALL_TIMEOUT_S)]
@@ -104,6 +113,7 @@ def test_headless_names_what_it_lacks(environment: Environment) -> None:
     environment.pip("install", "--compile-bytecode", *LOWEST, "-r", HEADLESS / "pyproject.toml", HEADLESS)
     assert not list(environment.scripts.glob("kafka-*"))
     environment.create_topic()
+    environment.run("python", "-c", SEARCH)
     prepare_download = (
         "from kafkalab.cluster.java import download, jars\n"
         "download.fetch_jars([], print)\n"
