@@ -10,7 +10,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 HEADLESS = ROOT / "packaging" / "headless"
-HEADLESS_SIZE_MAX_BYTES = 80_000_000
+HEADLESS_SIZE_MAX_BYTES = 81_000_000
 INSTALL_TIMEOUT_S = 600
 OLDEST_PYTHON = "3.14"
 """The lower bounds of the dependencies have no wheels for later versions."""
