@@ -23,6 +23,7 @@ REQUIREMENTS: Final = (
     "google-re2>=1.1.20251105,<2",
     "xxhash>=3.4.2,<5",
     "msgspec>=0.21,<1",
+    "lark>=1.2,<2",
     "jmespath>=1.0,<2",
     "typer>=0.37.1,<0.38",
     "rich>=13.0,<16",
