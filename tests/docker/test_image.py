@@ -56,6 +56,14 @@ class TestRunningContainer:
         token = json.loads(run("docker", "exec", kafka.name, "kafkalab", "ctl", "env", "--json"))["KAFKALAB_TOKEN"]
         assert get(kafka.control_port, "/v1/ledger/orders", Authorization=f"Bearer {token}")["acknowledged"]["records"] == 1
 
+    def test_a_filter_finds_a_record(self, kafka):
+        ctl = ("docker", "exec", kafka.name, "kafkalab", "ctl")
+        run(*ctl, "create-topic", "payments")
+        run(*ctl, "produce", "payments", '{"amount": 5}', "key=small")
+        run(*ctl, "produce", "payments", '{"amount": 500}', "key=large")
+        found = json.loads(run(*ctl, "find-records", "payments", "value.amount > 100", "--json"))
+        assert [record["key"] for record in found] == ["large"]
+
     def test_the_schema_registry_answers(self, kafka):
         assert get(kafka.registry_port, "/subjects") == []
 
