@@ -1713,6 +1713,10 @@
       <translation>docker 명령을 찾을 수 없습니다. Docker를 설치하거나 다른 엔진에서 kafkalab compose override를 사용하세요.</translation>
     </message>
     <message>
+      <source>Docker did not answer within {seconds} s. Try again when this command works: {command}</source>
+      <translation>Docker가 {seconds}초 안에 응답하지 않았습니다. 이 명령이 동작하면 다시 시도하세요: {command}</translation>
+    </message>
+    <message>
       <source>Docker has no compose command. Install the Docker Compose plugin.</source>
       <translation>Docker에 compose 명령이 없습니다. Docker Compose 플러그인을 설치하세요.</translation>
     </message>

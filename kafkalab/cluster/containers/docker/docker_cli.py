@@ -18,11 +18,14 @@ from kafkalab.cluster.plan.own_addresses import is_own_address
 from kafkalab.common.endpoints import LOOPBACK
 from kafkalab.common.processes.executables import find_executable
 from kafkalab.common.processes.login_shell import tool_environment
+from kafkalab.common.shell_lines import shell_line
 from kafkalab.common.texts import translatable
 
 COMPOSE_VERSION_MIN: Final = (2, 24, 4)
 """The first release that understands ``!override``."""
 QUERY_TIMEOUT_S: Final = 60.0
+DIFF_TIMEOUT_S: Final = 600.0
+"""For ``docker diff``, the engine visits every file of the image, which can take minutes on a busy or emulated machine."""
 _MACOS_PATH: Final = ("/usr/local/bin", "/opt/homebrew/bin", "~/.docker/bin")
 """Where Docker and its credential helpers are installed. An app that was opened from the Finder does not have them on its ``PATH``."""
 _DATA_DIRECTORY: Final = re.compile(r"^[AC] (.+)/(?:meta\.properties|version-2)$", re.MULTILINE)
@@ -67,7 +70,7 @@ def docker_environment() -> dict[str, str]:
     return environment
 
 
-def query(*arguments: str) -> str:
+def query(*arguments: str, timeout_s: float = QUERY_TIMEOUT_S) -> str:
     """Run a ``docker`` command that ends by itself, and return its stdout.
 
     :raises DockerError: with the command's stderr, if it fails.
@@ -80,14 +83,17 @@ def query(*arguments: str) -> str:
             capture_output=True,
             encoding="utf-8",
             errors="replace",
-            timeout=QUERY_TIMEOUT_S,
+            timeout=timeout_s,
             check=False,
             creationflags=getattr(subprocess, "CREATE_NO_WINDOW", 0),
         )
     except FileNotFoundError:
         text = translatable("The docker command was not found. Install Docker, or use kafkalab compose override with another engine.")
         raise DockerError(text) from None
-    except (OSError, subprocess.TimeoutExpired) as e:
+    except subprocess.TimeoutExpired:
+        text = translatable("Docker did not answer within {seconds} s. Try again when this command works: {command}")
+        raise DockerError(text.format(seconds=round(timeout_s), command=shell_line("docker", *arguments))) from None
+    except OSError as e:
         raise DockerError(str(e)) from None
     if done.returncode:
         raise DockerError(done.stderr.strip() or f"docker exited with status {done.returncode}.")
@@ -197,4 +203,4 @@ def _container(details: Any) -> Container:
 
 def data_outside_volumes(container: Container) -> list[str]:
     """Return the data directories that would be deleted with a container."""
-    return _DATA_DIRECTORY.findall(query("container", "diff", container.id))
+    return _DATA_DIRECTORY.findall(query("container", "diff", container.id, timeout_s=DIFF_TIMEOUT_S))
