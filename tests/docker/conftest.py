@@ -24,7 +24,8 @@ def _engine(tmp_path_factory):
         pytest.skip("needs a Docker engine, but docker reaches none")
     with pytest.MonkeyPatch.context() as patches:
         patches.setenv("KAFKALAB_LABS", str(tmp_path_factory.mktemp("labs")))
-        patches.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
+        for name in ("XDG_CACHE_HOME", "WIN_PD_OVERRIDE_LOCAL_APPDATA"):
+            patches.setenv(name, str(tmp_path_factory.mktemp("cache")))
         for name in ("KAFKALAB_URL", "KAFKALAB_TOKEN"):
             patches.delenv(name, raising=False)
         yield

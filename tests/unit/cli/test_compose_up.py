@@ -42,7 +42,9 @@ def docker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeDocker:
     monkeypatch.chdir(tmp_path / "shop")
     fake = FakeDocker(tmp_path / "bin", tools_image=source_digest())
     monkeypatch.setenv("PATH", f"{fake.directory}{os.pathsep}{os.environ['PATH']}")
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    # Every test's project has the same name, so each needs its own directory of sessions.
+    for name in ("XDG_CACHE_HOME", "WIN_PD_OVERRIDE_LOCAL_APPDATA"):
+        monkeypatch.setenv(name, str(tmp_path / "cache"))
     return fake
 
 
@@ -158,7 +160,8 @@ def test_an_engine_may_define_the_hosts_name_itself(docker: FakeDocker) -> None:
 )
 def test_the_relay_has_tools_if_their_image_can_be_built(docker, answers, options, builds, image) -> None:
     docker.answer(up_status=0, **answers)
-    assert subprocess.run([*UP, *options], capture_output=True, timeout=WAIT_S, check=False).returncode == 0
+    # Under Wine, a start that copies the package for a build takes almost a minute.
+    assert subprocess.run([*UP, *options], capture_output=True, timeout=3 * WAIT_S, check=False).returncode == 0
     assert len(docker.calls("build")) == builds
     assert f'"{image}"' in Path(docker.calls("up")[0][4]).read_text(encoding="utf-8")
 
