@@ -41,7 +41,9 @@ def home(qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def environment_in(home: Path) -> dict[str, str]:
-    return os.environ | dict.fromkeys(("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"), str(home))
+    posix = ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME")
+    windows = ("WIN_PD_OVERRIDE_APPDATA", "WIN_PD_OVERRIDE_LOCAL_APPDATA")
+    return os.environ | dict.fromkeys((*posix, *windows), str(home))
 
 
 def test_attaching_to_a_lab_gives_requests_faults_and_rewind(home: Path) -> None:
