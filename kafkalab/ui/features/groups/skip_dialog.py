@@ -52,7 +52,7 @@ class _Preview(NamedTuple):
 class SkipDialog(EmptyGroupDialog):
     """Moves a group past one record. By default, this is the next record in the partition that has waited longest.
 
-    If it is opened for a problem in a partition, it preselects only a proven record.
+    If it is opened for a problem in a partition, it preselects only a proven record, even if the proof arrives later.
 
     :param is_chosen: whether the user has picked the record at ``offset``.
     """
@@ -81,7 +81,10 @@ class SkipDialog(EmptyGroupDialog):
         self.partition.addItems([str(each) for each in self._partitions])
         self.partition.setCurrentIndex(self._partitions.index(partition or _longest_waiting(self._group, self._partitions)))
         was_proven = offset is not None and BlockerKey(group_id, *self._partition, offset) in context.findings.memory.blockers
-        is_preselected = is_chosen or was_proven or _is_proven(context.cluster, group_id, self._partition, offset)
+        self._suspect = offset
+        self._suspect_partition = self._partition
+        self._proven_at_opening = _proven_offsets(context.cluster, group_id, self._partition)
+        is_preselected = is_chosen or was_proven or offset in self._proven_at_opening
         self._needs_offset = partition is not None and not is_preselected
         self.offset = text_field(tr("Offset"), tr("Offset to skip") if self._needs_offset else tr("Next record"))
         self.offset.setText(str(offset) if is_preselected else "")
@@ -90,8 +93,7 @@ class SkipDialog(EmptyGroupDialog):
         self.record.setMinimumHeight(RECORD_HEIGHT)
         self.record.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
         self.record.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
-        guess = _doubt_words(context.cluster, group_id, self._partition, offset)
-        self.guess = label(f"▲ {guess}", "warn", wrap=True)
+        self.guess = label("", "warn", wrap=True)
         self.warning = label("", "warn", wrap=True)
         self.consent = QCheckBox(tr("Skip the earlier records too"))
         self.members = label("", "warn", wrap=True)
@@ -109,7 +111,9 @@ class SkipDialog(EmptyGroupDialog):
         self.body.addWidget(self.restart)
         self.body.addLayout(hbox((self.members, 1), self.remove_button))
         self.consent.toggled.connect(self.check)
+        context.changed.connect(self._follow_proof)
         context.changed.connect(self._follow_cluster)
+        self._follow_proof()
         self._follow_cluster()
 
     @property
@@ -135,6 +139,20 @@ class SkipDialog(EmptyGroupDialog):
         self.guess.setVisible(self._needs_offset)
         self.consent.setChecked(False)
         self._follow_cluster()
+
+    def _follow_proof(self) -> None:
+        """A program's exit can be known before the exception that proves its record."""
+        cluster, partition = self._context.cluster, self._suspect_partition
+        self.guess.setText(f"▲ {_doubt_words(cluster, self._group_id, partition, self._suspect)}")
+        if not self._needs_offset or self.offset.text() or self._partition != partition:
+            return
+        proven = _proven_offsets(cluster, self._group_id, partition) - self._proven_at_opening
+        if len(proven) == 1:
+            self._needs_offset = False
+            self.offset.setPlaceholderText(tr("Next record"))
+            self.offset.setText(str(proven.pop()))
+            # If the user is just about to type, the digits replace this offset.
+            self.offset.selectAll()
 
     def _follow_cluster(self) -> None:
         """Read the record again if the group's position has changed, or if there was no record to show."""
@@ -307,16 +325,14 @@ def _summaries_in(cluster: ClusterModel, group_id: str) -> list[ApplicationSumma
     return [summary for summary in summaries if summary is not None and group_id in summary.groups]
 
 
-def _is_proven(cluster: ClusterModel, group_id: str, partition: TopicPartition, offset: int | None) -> bool:
+def _proven_offsets(cluster: ClusterModel, group_id: str, partition: TopicPartition) -> set[int]:
     summaries = _summaries_in(cluster, group_id)
     records = [proven_record(exception) for summary in summaries for exception in summary.exceptions if exception.may_be_cause]
     records += [summary.stack.record for summary in summaries if summary.stack is not None]
     blocking = (finding for finding in cluster.findings if finding.group == group_id and blocks_next_start(finding))
     records += [RecordPosition(each.topic, each.partition, each.offset) for each in blocking if each.is_record_proven]
-    if offset is None:
-        return False
-    record = RecordPosition(*partition, offset)
-    return record in records and not any(is_disputed(record, summary.observations) for summary in summaries)
+    in_partition = [record for record in records if record is not None and (record.topic, record.partition) == partition]
+    return {record.offset for record in in_partition if not any(is_disputed(record, summary.observations) for summary in summaries)}
 
 
 def _doubt_words(cluster: ClusterModel, group_id: str, partition: TopicPartition, suspect: int | None) -> str:

@@ -40,3 +40,20 @@ def test_the_skip_dialog_says_whether_its_record_is_a_guess(
     assert dialog.guess.isVisibleTo(dialog) is is_guess
     assert dialog.partition.findText("orders-0") >= 0
     dialog.reject()
+
+
+@pytest.mark.parametrize("suspect", [RECORD.offset, 0, None])
+@pytest.mark.parametrize(("typed", "shown", "is_guess"), [("", str(RECORD.offset), False), ("77", "77", True)])
+def test_the_open_skip_dialog_takes_a_record_that_is_proven_later_unless_one_was_typed(
+    window: MainWindow, cluster: SampleCluster, monkeypatch: pytest.MonkeyPatch, suspect: int | None, typed: str, shown: str, is_guess: bool
+) -> None:
+    monkeypatch.setattr(Query, "ask", lambda *_: None)
+    dialog = SkipDialog(window.context, "flights", TopicPartition("commands", 0), suspect)
+    dialog.open()
+    assert dialog.offset.text() == ""
+    dialog.offset.setText(typed)
+    crash(window, cluster, groups=("flights",))
+    window.refresh()
+    assert dialog.offset.text() == shown
+    assert dialog.guess.isVisibleTo(dialog) is is_guess
+    dialog.reject()

@@ -20,7 +20,7 @@ from kafkalab.ui.features.clients.evidence import Line, clues_of, code_lines, re
 from kafkalab.ui.features.clients.happenings import happenings, with_output
 from kafkalab.ui.features.clients.partitions import read_rows
 from kafkalab.ui.features.flow.caption_bar import _text_of
-from kafkalab.ui.features.groups.skip_dialog import _is_proven
+from kafkalab.ui.features.groups.skip_dialog import _proven_offsets
 from kafkalab.ui.itemmodels.export import table_of
 from kafkalab.ui.itemmodels.timeline import RedactedTimeline, TimelineModel
 from kafkalab.ui.model.cluster import ClusterModel
@@ -352,7 +352,7 @@ def test_skip_preselects_only_a_proven_record_that_nothing_disputes(observed, is
     observations = tuple(Observation(kind, (RECORD._replace(offset=offset).as_range(),), f"{kind}.") for kind, offset in observed)
     cause = CAUSE._replace(observations=observations, is_record_proven=observed[0][0] in ("offset", "variable"))
     model = model_with(levels(cause, groups=("flights",), observations=observations, **EXITED))
-    assert _is_proven(model, "flights", TopicPartition("commands", 0), 99) is is_preselected
+    assert (99 in _proven_offsets(model, "flights", TopicPartition("commands", 0))) is is_preselected
     assert clues(model)[0].record == RECORD
 
 

@@ -9,7 +9,7 @@ from kafkalab.analysis.ranking import UNPROVEN_MS, Rank
 from kafkalab.analysis.telemetry.applications import InstanceSummary
 from kafkalab.analysis.telemetry.findings import QuickFix
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.ui.features.groups.skip_dialog import _is_proven
+from kafkalab.ui.features.groups.skip_dialog import _proven_offsets
 from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.ranking.ranked_list import RankedList
 from tests.support.window.findings import entry_on
@@ -176,7 +176,7 @@ def test_a_stop_keeps_a_record_that_is_still_next_open_and_skippable(model, find
     tell(model, "stuck", blocking)
     tell(model, "exited", blocking, instances=(InstanceSummary("7", ended_ms=model.now_ms, was_stopped=True),))
     assert "skip" in [action.action for action in findings.worst.actions]
-    assert _is_proven(model, "billing", TopicPartition("orders", 0), blocking.offset)
+    assert _proven_offsets(model, "billing", TopicPartition("orders", 0)) == {blocking.offset}
     assert not findings.resolved()
     tell(model, "ok", replace(blocking, is_resolved=True))
     assert len(findings.resolved()) == 1
