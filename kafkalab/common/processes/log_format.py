@@ -7,10 +7,9 @@ import stat
 import sys
 import threading
 from contextlib import suppress
-from functools import cached_property
 from typing import Final
 
-from kafkalab.common.known_secrets import KnownSecrets, own_secrets
+from kafkalab.common.known_secrets import own_secrets
 from kafkalab.common.texts import one_line
 
 LOG_FORMAT: Final = "%(asctime)s %(levelname)s %(message)s"
@@ -23,16 +22,20 @@ class LineFormatter(logging.Formatter):
     forge log lines or send terminal control sequences. It also masks secrets.
     """
 
-    @cached_property
-    def _secrets(self) -> KnownSecrets:
-        return own_secrets()
+    def __init__(self, line_format: str | None = None) -> None:
+        super().__init__(line_format)
+        # The first line may be logged while Python exits, when the arguments can no longer be read.
+        self._secrets = own_secrets()
 
     def formatMessage(self, record: logging.LogRecord) -> str:
         return one_line(super().formatMessage(record))
 
     def format(self, record: logging.LogRecord) -> str:
-        message, *traceback = self._secrets.mask(super().format(record)).split("\n")
-        return "\n".join([message, *(f"  {one_line(line)}" for line in traceback)])
+        try:
+            message, *traceback = self._secrets.mask(super().format(record)).split("\n")
+            return "\n".join([message, *(f"  {one_line(line)}" for line in traceback)])
+        except Exception as error:  # Otherwise, logging would print the message and its arguments unmasked.
+            return f"could not format the log message of {record.name}:{record.lineno}: {type(error).__name__}"
 
 
 class PipeHandler(logging.Handler):
@@ -53,10 +56,7 @@ class PipeHandler(logging.Handler):
         if self._dropped:
             self._waiting.put(f"{self._dropped} lines were dropped because stderr was not being read")
             self._dropped = 0
-        try:
-            self._waiting.put(self.format(record))
-        except Exception:
-            self.handleError(record)
+        self._waiting.put(self.format(record))
 
     def flush(self) -> None:
         written = threading.Event()
