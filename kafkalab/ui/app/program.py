@@ -51,6 +51,8 @@ from kafkalab.ui.theme.translator import apply_language
 from kafkalab.ui.widgets.basic import warning_box
 
 if TYPE_CHECKING:
+    from qasync import QEventLoop
+
     from kafkalab.analysis.recording.recording import Recording
     from kafkalab.cluster.containers.docker.up import UpPlan
     from kafkalab.cluster.project.procfile import ProjectStart
@@ -78,7 +80,9 @@ class _Application:
     _sessions: list[Session] = field(default_factory=list)
     _windows: asyncio.TaskGroup = field(default_factory=asyncio.TaskGroup)
 
-    async def run(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None, complaint: str, is_mode_chosen: bool) -> int:
+    async def run(
+        self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None, complaint: str, is_mode_chosen: bool
+    ) -> None:
         session = self._open(entry, process, lesson, is_mode_chosen=is_mode_chosen)
         if complaint:
             session.window.tell(complaint, action=session.window.registry["clusters.show"])
@@ -86,7 +90,6 @@ class _Application:
             async with self._windows:
                 self._windows.create_task(self._run_window(session))
         self.recordings.close()
-        return 0
 
     async def _run_window(self, session: Session) -> None:
         """Run a session until the user closes the window, starting a new session each time the user switches clusters."""
@@ -192,6 +195,19 @@ def _on_termination_signal(end: Callable[[], None]) -> Iterator[None]:
         waker.stop()
         for number, handler in before.items():
             signal.signal(number, handler)
+
+
+def _run_to_end(loop: QEventLoop, task: asyncio.Task[None]) -> int:
+    """Run the loop until the task is done, and return Qt's exit status.
+
+    Qt leaves the loop early when the user logs out. Once the display is lost, it does so on every turn.
+    """
+    task.add_done_callback(lambda _: loop.stop())
+    status = int(loop.run_forever())
+    while not task.done():
+        loop.run_forever()
+    task.result()
+    return status
 
 
 def _set_up(settings_file: Path | None, arguments: Sequence[str] = (), *, resets_window: bool = False) -> tuple[QApplication, QSettings]:
@@ -319,6 +335,6 @@ def run(
             program = _Application(app, settings, library, log_file, on_shown, Recordings(app, settings), control)
             entry = replace(entry, containers=containers, project=project)
             is_mode_chosen = not isinstance(options, Attachment) or options.is_mode_chosen
-            return int(loop.run_until_complete(program.run(entry, process, lesson, last.complaint, is_mode_chosen)))
+            return _run_to_end(loop, loop.create_task(program.run(entry, process, lesson, last.complaint, is_mode_chosen)))
     finally:
         asyncio.set_event_loop(None)

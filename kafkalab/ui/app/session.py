@@ -82,6 +82,7 @@ class Session(QObject):
         self._has_opened = False
         self._done = asyncio.Event()
         self._closing: asyncio.Task[None] | None = None
+        self._ending: Future[None] | None = None
 
     async def run(self) -> Switch | None:
         """Open the cluster and wait until it is closed.
@@ -198,9 +199,14 @@ class Session(QObject):
                 note_last_cluster(self.window.settings, self.switcher.current)
             self._closing = asyncio.get_running_loop().create_task(self._close(), name="kafkalab-close")
 
+    def _end_once(self) -> Future[None]:
+        if self._ending is None:
+            self._ending = _in_thread(self._end_all, name="kafkalab-closing")
+        return self._ending
+
     async def _close(self) -> None:
         """Stop the demo traffic, the brokers and the controllers while keeping the window responsive."""
-        ended = _in_thread(self._end_all, name="kafkalab-closing")
+        ended = asyncio.wrap_future(self._end_once())
         try:
             await asyncio.wait_for(asyncio.shield(ended), CLOSE_TIMEOUT_S)
         except TimeoutError:
@@ -226,7 +232,7 @@ class Session(QObject):
         self.window.tell(tr("Copying {name}…").format(name=switch.target.name))
         copy = partial(self.switcher.library.duplicate, switch.target, switch.copy_name, check_wanted)
         try:
-            outcome = Switch(await _in_thread(copy, name="kafkalab-copy"))
+            outcome = Switch(await asyncio.wrap_future(_in_thread(copy, name="kafkalab-copy")))
         except (HostError, OSError) as error:
             outcome = Switch(switch.target, complaint=tr("Could not copy the cluster: {reason}").format(reason=tr_message(str(error))))
         if self._switch is not None:
@@ -239,7 +245,12 @@ class Session(QObject):
             self.exercises.close()
             self.lessons.leave()
             self.window.save_settings()
-            self._end_all()
+            if self._closing is not None:
+                self._closing.cancel()
+            try:
+                self._end_once().result(CLOSE_TIMEOUT_S)
+            except Exception:
+                _log.exception("shutdown failed")
             self.lessons.wait_until_removed()
             self._done.set()
 
@@ -251,7 +262,7 @@ class Session(QObject):
         threading.Thread(target=self._kill_all, name="kafkalab-kill-all", daemon=True).start()
 
 
-def _in_thread[T](job: Callable[[], T], *, name: str) -> asyncio.Future[T]:
+def _in_thread[T](job: Callable[[], T], *, name: str) -> Future[T]:
     """Run a job in a daemon thread, so that the job does not block interpreter exit."""
     done: Future[T] = Future()
     done.set_running_or_notify_cancel()
@@ -263,4 +274,4 @@ def _in_thread[T](job: Callable[[], T], *, name: str) -> asyncio.Future[T]:
             done.set_exception(error)
 
     threading.Thread(target=work, name=name, daemon=True).start()
-    return asyncio.wrap_future(done)
+    return done
