@@ -26,13 +26,22 @@ class LineFormatter(logging.Formatter):
         super().__init__(line_format)
         # The first line may be logged while Python exits, when the arguments can no longer be read.
         self._secrets = own_secrets()
+        self._variables = dict(os.environ)
+
+    def _mask(self, text: str) -> str:
+        # A process may take on the user's environment later, as the one that checks an exercise does.
+        variables = dict(os.environ)
+        if variables != self._variables:
+            self._secrets.add_variables(variables)
+            self._variables = variables
+        return self._secrets.mask(text)
 
     def formatMessage(self, record: logging.LogRecord) -> str:
         return one_line(super().formatMessage(record))
 
     def format(self, record: logging.LogRecord) -> str:
         try:
-            message, *traceback = self._secrets.mask(super().format(record)).split("\n")
+            message, *traceback = self._mask(super().format(record)).split("\n")
             return "\n".join([message, *(f"  {one_line(line)}" for line in traceback)])
         except Exception as error:  # Otherwise, logging would print the message and its arguments unmasked.
             return f"could not format the log message of {record.name}:{record.lineno}: {type(error).__name__}"

@@ -31,3 +31,11 @@ def test_a_line_that_cannot_be_formatted_shows_its_place_and_not_its_arguments(m
     assert SECRET not in printed
     assert "kafkalab.login:7" in printed
     assert "TypeError" in printed
+
+
+def test_a_variable_that_is_set_after_the_first_line_is_masked(monkeypatch, capsys):
+    handler = stderr_handler()
+    handler.handle(logging.makeLogRecord({"msg": "started"}))
+    monkeypatch.setenv("DB_PASSWORD", SECRET)
+    handler.handle(logging.makeLogRecord({"msg": "refused %s", "args": (SECRET,)}))
+    assert capsys.readouterr().err == f"started\nrefused {MASK}\n"
