@@ -45,8 +45,8 @@ def program(display, tmp_path):
         process.kill()
 
 
-@pytest.mark.parametrize("is_closing", [False, True])
-def test_the_cluster_stops_cleanly_without_a_traceback(display, program, tmp_path, is_closing):
+@pytest.mark.parametrize(("is_closing", "later_shutdowns"), [(False, 1), (True, 0)])
+def test_the_cluster_stops_cleanly_without_a_traceback(display, program, tmp_path, is_closing, later_shutdowns):
     assert any("BrokerUnfenced" in line for line in program.stderr)
     if is_closing:
         program.terminate()
@@ -55,7 +55,7 @@ def test_the_cluster_stops_cleanly_without_a_traceback(display, program, tmp_pat
     assert any("X11 connection broke" in line for line in program.stderr)
     program.stdin.close()
     log = program.stderr.read()
-    assert log.count("ending\n") == (0 if is_closing else 1)
+    assert log.count("ending\n") == later_shutdowns
     assert log.count("X11 connection broke") < 20
     assert "Traceback" not in log
     assert "Task was destroyed" not in log
